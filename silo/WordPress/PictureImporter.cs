@@ -72,6 +72,12 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
             var stored = why is null ? await FindOrStore(id, picture, owner, uploads, mayStore, cancellation) : null;
             if (stored is not { Succeeded: true })
             {
+                // The caption of an erased photo can name the people in it, so it must not stay in the text.
+                if (stored?.Refusal?.Kind == RefusalKind.Gone)
+                {
+                    figures.AddRange(picture.FiguresWithSameCaption);
+                }
+
                 skipped.AddSkippedUpload(
                     picture.Upload,
                     post.Item,
@@ -102,7 +108,7 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
         refusal switch
         {
             _ when !mayStore => "staff have changed the post here, or erased from it",
-            { Kind: RefusalKind.NotFound } => "it was deleted here",
+            { Kind: RefusalKind.NotFound or RefusalKind.Gone } => "it was deleted here",
             not null => refusal.Detail,
             _ => uploads.HasLocalFolder
                 ? "the file is missing in the uploads folder, is no picture, or is too small"

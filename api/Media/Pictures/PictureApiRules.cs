@@ -28,14 +28,28 @@ internal static class PictureApiRules
             """
         );
 
+    public static ApiRule UploadingAnErasedPhoto =>
+        new(
+            [PictureOperations.UploadPicture, PictureOperations.DeletePicture],
+            """
+            A photo that its owner has erased everywhere is not stored again. An upload with an `externalId` gets
+            `410 picture.erased`. Any other gets `200` with `erased: true` and the `id` of an erased copy. An update, an
+            activity or a profile that names such an id is saved, and shows no picture in its place. Only staff can
+            upload the photo again, at the desk.
+            """
+        );
+
     public static ApiRule PictureVisibility =>
         new(
             [PictureOperations.GetPictureFile, PictureOperations.UploadPicture],
             """
-            A picture is public only while a published update, a confirmed activity or a centre shows it, or while it is the
-            `logo` of a centre, member or network. Otherwise, reading it needs a key of the owner, or of a centre that may
-            read the draft. A picture in a published members-only update is public too: everybody who knows its URL can open
-            it.
+            A picture is public only while a published update, a confirmed activity or a centre shows it, or while it is
+            the `logo` of a centre, member or network. Otherwise, reading it needs a key of the owner, or of an
+            organisation that may read the draft or the members-only update that shows it.
+
+            Feed readers load pictures without their key. The picture URLs in the RSS, Atom, JSON Feed and HTML of a
+            members' feed therefore have a `pass`. It opens one picture, and only while the API key that fetched the
+            feed may read it.
             """
         );
 
@@ -43,8 +57,13 @@ internal static class PictureApiRules
         new(
             [PictureOperations.DeletePicture],
             """
-            Its captions and credits are erased in all revisions of all updates, which report that as `update.redacted`. In
-            an update with several pictures, the next one takes its place.
+            The owner's other pictures with the same pixels are erased too, whatever their descriptions. The server does
+            not recognise a cropped, resized or recompressed version. To take a picture out of one item only, change
+            that item.
+
+            The change log has `picture.removed` for each copy that its readers could see. Captions and credits are
+            erased in all revisions of all updates, which report that as `update.redacted`. In an update with several
+            pictures, the next one takes its place. Other items keep the id.
             """
         );
 }

@@ -21,10 +21,8 @@ internal sealed class PictureEndpoints : IEndpoints
     /// </summary>
     private const string ForEverybody = "public, no-cache";
 
-    /// <summary>The same, but not for proxies.</summary>
-    private const string ForMembers = "private, no-cache";
-
-    private const string ForStaff = "private, no-store";
+    /// <summary>As for files: no copy outlasts a membership or a role.</summary>
+    private const string ForStaffAndMembers = "private, no-store";
 
     public static void Map(ApiRoutes routes)
     {
@@ -49,6 +47,11 @@ internal sealed class PictureEndpoints : IEndpoints
         var stored = await grains
             .Picture(upload.Made)
             .Store(upload.Command!, upload.Owner, upload.Caption, upload.Files, cancellation);
+        if (stored.Refusal?.Kind == RefusalKind.Gone && !upload.HasExternalId)
+        {
+            stored = await DescribeErasedCopy(upload, grains, cancellation) ?? stored;
+        }
+
         var result = stored.ToResult(PictureResponse.From);
         var isNew = stored.Position > 0;
         if (!isNew)
@@ -60,6 +63,25 @@ internal sealed class PictureEndpoints : IEndpoints
         {
             Location = $"/v1/pictures/{upload.Made}",
         };
+    }
+
+    /// <summary>
+    /// Only programs that send external ids expect a refusal. Others would stop, so they get an id that posts ignore.
+    /// </summary>
+    private static async Task<Outcome<PictureView>?> DescribeErasedCopy(
+        PictureUpload upload,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
+    {
+        var files = upload.Files;
+        if (await grains.PictureQueries.FindErasedCopy(Photo.Of(upload.Owner, files), cancellation) is not { } id)
+        {
+            return null;
+        }
+
+        ShownPicture picture = new(id, upload.Caption, [.. files.Select(it => it.Width)], files[^1].Height);
+        return new PictureView(upload.Owner, Version: 0, picture) { IsErased = true };
     }
 
     private static async Task<ApiResult<PictureResponse>> Get(
@@ -100,20 +122,14 @@ internal sealed class PictureEndpoints : IEndpoints
     private static async Task ServeImageIfVisible(
         PictureId id,
         int width,
+        PicturePass pass,
         PictureCache cache,
         IGrainFactory grains,
         HttpContext http
     )
     {
-        var audience = await cache.AudienceOf(id, http.RequestAborted);
-        var isSeen =
-            audience >= PictureAudience.Members
-            || (
-                http.HasValidCredential()
-                && (
-                    await grains.Picture(id).See(PublicIfLackingPictureScope(http.Caller()), http.RequestAborted)
-                ).Succeeded
-            );
+        var isPublic = await cache.AudienceOf(id, http.RequestAborted) == PictureAudience.Everybody;
+        var isSeen = isPublic || await IsVisibleToCaller(id, pass, grains, http);
         if (!isSeen || await cache.FindFileClosestToWidth(id, width, http.RequestAborted) is not { } picture)
         {
             await NotFound.ExecuteAsync(http);
@@ -121,15 +137,29 @@ internal sealed class PictureEndpoints : IEndpoints
         }
 
         SecurityHeaders.WriteForUntrustedDocument(http);
-        await picture.SendOrNotModified(
-            http,
-            audience switch
-            {
-                PictureAudience.Everybody => ForEverybody,
-                PictureAudience.Members => ForMembers,
-                _ => ForStaff,
-            }
-        );
+        await picture.SendOrNotModified(http, isPublic ? ForEverybody : ForStaffAndMembers);
+    }
+
+    private static async Task<bool> IsVisibleToCaller(
+        PictureId id,
+        PicturePass pass,
+        IGrainFactory grains,
+        HttpContext http
+    )
+    {
+        var caller = http.Caller();
+        if (pass.Text is not null && !http.HasValidCredential())
+        {
+            caller = await grains.PicturePasses.Resolve(id, pass.Text, http.RequestAborted);
+        }
+
+        if (caller.Role == Role.None)
+        {
+            return false;
+        }
+
+        var seen = await grains.Picture(id).See(PublicIfLackingPictureScope(caller), http.RequestAborted);
+        return seen.Succeeded;
     }
 
     /// <summary>A key without a scope for pictures, updates or activities sees what the public sees.</summary>

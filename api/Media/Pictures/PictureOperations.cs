@@ -16,5 +16,5 @@ internal static class PictureOperations
         .WithAccess(editors);
     public static Operation DeletePicture { get; } = Operation.CreateWrite(
         "deletePicture",
-        "Deletes a picture, also where it is used. Its id stays there, and the change log has `picture.removed`.", "pictures.write", 204).WithAccess(editors);
+        "Erases a picture and its owner's other copies of the same photo, wherever they are used.", "pictures.write", 204).WithAccess(editors);
 }

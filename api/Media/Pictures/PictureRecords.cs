@@ -53,6 +53,13 @@ internal sealed record PictureResponse(
     int Height
 ) : IHasEntityTag
 {
+    /// <summary>
+    /// True if the upload was not stored, because the owner has erased the same photo. An update that names this id is
+    /// saved without the picture.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Erased { get; init; }
+
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
@@ -71,6 +78,7 @@ internal sealed record PictureResponse(
             Height: response.Height
         )
         {
+            Erased = view.IsErased ? true : null,
             Tag = EntityTag.Of(view.Version),
         };
     }

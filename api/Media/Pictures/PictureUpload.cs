@@ -52,6 +52,8 @@ internal sealed record PictureUpload(
     /// <summary>The id of the new picture. A repeated request gets the same id.</summary>
     public PictureId Made { get; private init; }
 
+    public bool HasExternalId { get; private init; }
+
     public static async ValueTask<PictureUpload?> BindAsync(HttpContext http)
     {
         var request = http.Request;
@@ -110,7 +112,11 @@ internal sealed record PictureUpload(
         var (files, unreadable) = isStored
             ? ([], null)
             : await PictureEncoder.EncodeOneAtATime(bytes, http.RequestAborted);
-        return new PictureUpload(command, owner!.Value, caption, files, unreadable) { Made = id };
+        return new PictureUpload(command, owner!.Value, caption, files, unreadable)
+        {
+            Made = id,
+            HasExternalId = externalId is not null,
+        };
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)

@@ -21,7 +21,7 @@ export class Uploads {
     return this.#upload("/v1/files", content, file, options);
   }
 
-  /** Erases a picture permanently, also where it is shown. */
+  /** Erases a picture and the owner's other copies of it permanently, also where they are shown. */
   async erasePicture(id: string, options?: WriteOptions): Promise<void> {
     await this.transport.request("DELETE", path`/v1/pictures/${id}`, options);
   }

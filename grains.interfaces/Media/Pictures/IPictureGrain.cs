@@ -8,9 +8,23 @@ public interface IPictureGrain : ITells
 {
     /// <summary>
     /// Stores a picture for a centre, in all sizes from the smallest to the largest. For the centre's editors.
+    /// A photo that the centre has erased everywhere is refused with <c>picture.erased</c>.
     /// </summary>
     [Alias("store")]
     Task<Outcome<PictureView>> Store(
+        Command command,
+        OrganisationId owner,
+        PictureCaption caption,
+        ImmutableArray<PictureFile> files,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// The same when staff have confirmed that they want an erased photo again. Sources and programs still cannot send
+    /// it.
+    /// </summary>
+    [Alias("store-despite-erasure")]
+    Task<Outcome<PictureView>> StoreDespiteErasure(
         Command command,
         OrganisationId owner,
         PictureCaption caption,
@@ -29,11 +43,14 @@ public interface IPictureGrain : ITells
     [Alias("announce-caption")]
     Task<bool> AnnounceCaption(Caller by, CancellationToken cancellation);
 
-    /// <summary>Deletes the picture, wherever it is used.</summary>
-    [Alias("remove")]
+    /// <summary>
+    /// Erases the picture and its owner's other copies of the same <see cref="Photo"/>, wherever they are used, and
+    /// keeps that photo from being stored again.
+    /// </summary>
+    [Alias("remove"), ResponseTimeout("00:00:30")]
     Task<Outcome<PictureId>> Remove(Command command, CancellationToken cancellation);
 
-    /// <summary>Deletes the picture unless something shows it. Idempotent.</summary>
+    /// <summary>Deletes this copy alone, unless something shows it. Idempotent.</summary>
     [Alias("remove-unused")]
     Task<Outcome<PictureId>> RemoveUnused(Command command, CancellationToken cancellation);
 
@@ -49,4 +66,18 @@ public interface IPictureGrain : ITells
     /// </summary>
     [Alias("see")]
     Task<Outcome<PictureView>> See(Caller by, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the owner whose items may name this id: also after <see cref="Remove"/>, so that an item is saved
+    /// without the photo instead of being refused. Null for any other id.
+    /// </summary>
+    [Alias("find-owner")]
+    Task<OrganisationId?> FindOwner(CancellationToken cancellation);
+
+    /// <summary>
+    /// Lists the items that <see cref="Remove"/> would take the photo from, current ones first. For the owner's
+    /// editors.
+    /// </summary>
+    [Alias("list-uses-of-copies")]
+    Task<Outcome<ImmutableArray<PhotoUse>>> ListUsesOfCopies(Caller by, CancellationToken cancellation);
 }

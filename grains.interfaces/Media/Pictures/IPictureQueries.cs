@@ -15,6 +15,10 @@ public interface IPictureQueries : IGrainWithStringKey
     [Alias("audiences")]
     Task<ImmutableArray<PictureAudience>> Audiences(ImmutableArray<PictureId> ids, CancellationToken cancellation);
 
+    /// <summary>Returns the id of a copy of a photo that its owner has erased everywhere; null if it has not.</summary>
+    [Alias("find-erased-copy")]
+    Task<PictureId?> FindErasedCopy(Photo photo, CancellationToken cancellation);
+
     /// <summary>
     /// Returns the smallest size that is at least <paramref name="width"/> pixels wide, else the largest; null if there
     /// is no such picture.

@@ -19,7 +19,7 @@ public enum PictureAudience
     /// <summary>Only something unpublished shows it.</summary>
     Staff,
 
-    /// <summary>Members' news shows it. Who knows its URL can open the file.</summary>
+    /// <summary>Members' news shows it.</summary>
     Members,
 
     /// <summary>Something public shows it.</summary>
@@ -59,6 +59,10 @@ public sealed partial record ShownPicture(PictureId Id, PictureCaption Caption, 
 {
     /// <summary>The width of the largest size, in pixels.</summary>
     public int Width => Widths[^1];
+
+    /// <summary>In a members' feed, what its URL needs for the reader, see <see cref="IPicturePasses"/>.</summary>
+    [Id(0)]
+    public string? Pass { get; init; }
 }
 
 /// <summary>A picture with its owner.</summary>
@@ -67,6 +71,10 @@ public sealed partial record ShownPicture(PictureId Id, PictureCaption Caption, 
 [GenerateSerializer, Immutable, Alias("picture-view")]
 public sealed partial record PictureView(OrganisationId Owner, long Version, ShownPicture Picture)
 {
+    /// <summary>True for an upload that was not stored, because the owner has erased that photo.</summary>
+    [Id(0)]
+    public bool IsErased { get; init; }
+
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } =
         new("picture", "/v1/pictures/{id}", "picture.described", "picture.removed");

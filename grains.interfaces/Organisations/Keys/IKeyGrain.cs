@@ -96,4 +96,8 @@ public interface IKeyGrain : IGrainWithStringKey
     /// </summary>
     [Alias("authenticate")]
     Task<Outcome<Caller>> Authenticate(string presented, CancellationToken cancellation);
+
+    /// <summary>The same without the secret, for other grains that have their own proof of the holder.</summary>
+    [Alias("get-holder")]
+    Task<Outcome<Caller>> GetHolder(CancellationToken cancellation);
 }

@@ -27,8 +27,8 @@ internal static class Logos
             return false;
         }
 
-        var picture = await grains.Picture(logo).Get(cancellation);
-        return !picture.Succeeded || !by.MayEditFor(picture.Value.Owner);
+        var owner = await grains.Picture(logo).FindOwner(cancellation);
+        return owner is null || !by.MayEditFor(owner.Value);
     }
 
     /// <summary>

@@ -53,7 +53,7 @@ internal sealed record Picture
     public static string HashOfCaption(PictureCaption caption) =>
         Digest.Of(string.Create(CultureInfo.InvariantCulture, $"{caption.FocusX} {caption.FocusY} {caption.Alt}"));
 
-    /// <summary>An upload that was erased stays erased, also after a restore.</summary>
+    /// <summary>An upload or a photo that was erased stays erased, also after a restore.</summary>
     public static Refusal? CheckNotErased(bool isErased) => isErased ? PictureRefusals.Erased : null;
 
     /// <summary>Only the owner's editors get the stored picture when they upload with its external id again.</summary>
@@ -105,6 +105,14 @@ internal sealed record Picture
         return CheckEditor(by) is { } refusal ? refusal : new PictureRemoved(audience, byStaff);
     }
 
+    /// <summary>Records that the picture's files were erased with something else.</summary>
+    /// <param name="isCopyOfErasedPhoto">True if staff erased another copy everywhere, and thereby this one.</param>
+    public Decision<PictureEvent> RecordErasure(PictureChangeAudience audience, bool isCopyOfErasedPhoto)
+    {
+        bool? byStaff = isCopyOfErasedPhoto ? true : null;
+        return CheckEditor(Caller.System) is { } refusal ? refusal : new PictureRemoved(audience, byStaff);
+    }
+
     public Picture With(PictureEvent change) =>
         change switch
         {
@@ -114,7 +122,7 @@ internal sealed record Picture
             _ => this,
         };
 
-    private Refusal? CheckEditor(Caller by)
+    public Refusal? CheckEditor(Caller by)
     {
         if (Owner is not { } owner || IsRemoved)
         {

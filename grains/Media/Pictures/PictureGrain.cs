@@ -19,6 +19,9 @@ internal sealed class PictureGrain(
     TimeProvider clock
 ) : EventSourcedGrain<Picture, PictureEvent>(journal), IPictureGrain
 {
+    /// <summary>The files of further copies are erased as well, but the outbox sweeper erases their captions.</summary>
+    private const int MaxCopiesAnnouncedAtOnce = 100;
+
     private PictureId Id => new(IdText);
 
     private bool IsStoredUnderExternalId => DerivedId.Matches(IdText) && Committed.Owner is not null;
@@ -38,6 +41,32 @@ internal sealed class PictureGrain(
             return await ViewForRepeatedUpload(command.By, cancellation);
         }
 
+        var photo = Photo.Of(owner, files);
+        var isErased = command.By.MayEditFor(owner) && await IsErasedEverywhere(photo, cancellation);
+        if (Picture.CheckNotErased(isErased) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var stored = await StoreDespiteErasure(command, owner, caption, files, cancellation);
+        if (stored.Succeeded && await IsErasedEverywhere(photo, CancellationToken.None))
+        {
+            // The erasure was committed between the check and this upload.
+            await Erase(command.Step("erased"), statementsForCopies: [], CancellationToken.None);
+            return PictureRefusals.Erased;
+        }
+
+        return stored;
+    }
+
+    public async Task<Outcome<PictureView>> StoreDespiteErasure(
+        Command command,
+        OrganisationId owner,
+        PictureCaption caption,
+        ImmutableArray<PictureFile> files,
+        CancellationToken cancellation
+    )
+    {
         var isErased = command.By.MayEditFor(owner) && await lost.IsErasedUpload(IdText, cancellation);
         if (Picture.CheckNotErased(isErased) is { } refusal)
         {
@@ -47,11 +76,14 @@ internal sealed class PictureGrain(
         // A member that cannot publish still has a logo, which its leaders upload.
         var mayOwn = command.By.Role == Role.Leader || await GrainFactory.MayOwnMedia(owner, cancellation);
         var digest = DigestOfFilesAndCaption(files, caption);
-        var extras = AppendExtras.None with { ExtraStatements = StoredPictures.StoreStatements(Id, caption, files) };
+        var statements = StoredPictures.StoreStatements(Id, Photo.Of(owner, files), caption, files);
         var outcome = await Record(
             command,
             it => it.Store(command.By, owner, caption, mayOwn, digest),
-            extras,
+            AppendExtras.None with
+            {
+                ExtraStatements = statements,
+            },
             cancellation
         );
         var stored = await ViewOfOutcome(outcome, cancellation);
@@ -128,26 +160,30 @@ internal sealed class PictureGrain(
 
     public async Task<Outcome<PictureId>> Remove(Command command, CancellationToken cancellation)
     {
-        var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: true, cancellation);
-
-        // Captions can name the people in the picture. The outbox has them erased also after a crash.
-        var extras = AppendExtras.None with
+        // A restore has deleted the files before it repeats an erasure, so it reaches no other copy.
+        if (await PhotoCopies.FindPhoto(readModel, Id, cancellation) is not { } photo)
         {
-            ExtraStatements = [.. StoredPictures.EraseStatements(Id), OutboxCall.EnqueueStatement(this, clock.Now())],
-        };
-        var outcome = await Record(command, it => it.Remove(command.By, audience), extras, cancellation);
-        if (outcome.Succeeded)
-        {
-            await DispatchOutbox(CancellationToken.None);
+            return await Erase(command, statementsForCopies: [], cancellation);
         }
 
-        return outcome.Select(_ => Id);
+        var copies = await PhotoCopies.ListCopies(readModel, photo, cancellation);
+        var outcome = await Erase(command, ErasedPhotos.EraseStatements(photo, copies, clock.Now()), cancellation);
+        if (outcome.Succeeded)
+        {
+            // One at a time, because copies share updates and feeds.
+            foreach (var copy in copies.Remove(Id).Take(MaxCopiesAnnouncedAtOnce))
+            {
+                await GrainFactory.Picture(copy).DispatchOutbox(CancellationToken.None);
+            }
+        }
+
+        return outcome;
     }
 
     public async Task<Outcome<PictureId>> RemoveUnused(Command command, CancellationToken cancellation)
     {
         var uses = await PictureUses.ListUses(readModel, Id, cancellation);
-        return uses.IsEmpty ? await Remove(command, cancellation) : Id;
+        return uses.IsEmpty ? await Erase(command, statementsForCopies: [], cancellation) : Id;
     }
 
     public async Task<Outcome<PictureView>> Get(CancellationToken cancellation) =>
@@ -170,13 +206,86 @@ internal sealed class PictureGrain(
             : PictureRefusals.NotFound;
     }
 
-    /// <summary>Records the removal of a picture that was erased together with an update's text.</summary>
+    public async Task<OrganisationId?> FindOwner(CancellationToken cancellation)
+    {
+        var found = await Get(cancellation);
+        return found.Succeeded ? found.Value.Owner : (await FindOwnErasedPhoto(cancellation))?.Owner;
+    }
+
+    public async Task<Outcome<ImmutableArray<PhotoUse>>> ListUsesOfCopies(Caller by, CancellationToken cancellation)
+    {
+        await LoadCurrent(cancellation);
+        if (Committed.CheckEditor(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var photo = await PhotoCopies.FindPhoto(readModel, Id, cancellation);
+        var uses = photo is null ? [] : await PhotoCopies.ListUses(readModel, photo, cancellation);
+        List<PhotoUse> named = [];
+        foreach (var use in uses)
+        {
+            named.Add(use.Place == PhotoPlace.Activity ? await WithActivityTitle(use, by, cancellation) : use);
+        }
+
+        return named
+            .OrderByDescending(it => it.IsCurrent)
+            .ThenBy(it => it.Place)
+            .ThenBy(it => it.Title, StringComparer.OrdinalIgnoreCase)
+            .ToImmutableArray();
+    }
+
+    private async Task<Outcome<PictureId>> Erase(
+        Command command,
+        ImmutableArray<Statement> statementsForCopies,
+        CancellationToken cancellation
+    )
+    {
+        var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: true, cancellation);
+
+        // Captions can name the people in the picture. The outbox has them erased also after a crash.
+        var extras = AppendExtras.None with
+        {
+            ExtraStatements =
+            [
+                .. StoredPictures.EraseStatements(Id),
+                OutboxCall.EnqueueStatement(this, clock.Now()),
+                .. statementsForCopies,
+            ],
+        };
+        var outcome = await Record(command, it => it.Remove(command.By, audience), extras, cancellation);
+        if (outcome.Succeeded)
+        {
+            await DispatchOutbox(CancellationToken.None);
+        }
+
+        return outcome.Select(_ => Id);
+    }
+
+    /// <summary>Records the removal of a picture that was erased with an item's text, or with another copy.</summary>
     private async Task<bool> RecordErasure(CancellationToken cancellation)
     {
         var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: true, cancellation);
+        var isCopy = await FindOwnErasedPhoto(cancellation) is not null;
         Command command = new(Caller.System, $"{Id}:erased", Fingerprint: "");
-        var outcome = await Record(command, it => it.Remove(command.By, audience), AppendExtras.None, cancellation);
+        var outcome = await Record(command, it => it.RecordErasure(audience, isCopy), AppendExtras.None, cancellation);
         return outcome.Succeeded;
+    }
+
+    private async Task<bool> IsErasedEverywhere(Photo photo, CancellationToken cancellation) =>
+        await ErasedPhotos.FindErasedCopy(readModel, photo, cancellation) is not null;
+
+    /// <summary>Null unless this picture was erased everywhere.</summary>
+    private async Task<Photo?> FindOwnErasedPhoto(CancellationToken cancellation)
+    {
+        var erased = await ErasedPhotos.FindAmong(readModel, [Id], cancellation);
+        return erased.GetValueOrDefault(Id);
+    }
+
+    private async Task<PhotoUse> WithActivityTitle(PhotoUse use, Caller by, CancellationToken cancellation)
+    {
+        var activity = await GrainFactory.Activity(new(use.Item)).Get(by, cancellation);
+        return use with { Title = activity.Value?.Profile.Title };
     }
 
     private async Task<bool> IsVisibleToCaller(Caller by, CancellationToken cancellation)

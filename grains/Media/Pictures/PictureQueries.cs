@@ -42,6 +42,9 @@ internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : G
         return [.. ids.Select(it => found.GetValueOrDefault(it.Value))];
     }
 
+    public Task<PictureId?> FindErasedCopy(Photo photo, CancellationToken cancellation) =>
+        ErasedPhotos.FindErasedCopy(readModel, photo, cancellation);
+
     public async Task<PictureFile?> File(PictureId id, int width, CancellationToken cancellation)
     {
         var found = await readModel.Query(

@@ -10,7 +10,7 @@ internal static class PictureRefusals
     public static Refusal OwnerNotACentre { get; } = new(
         RefusalKind.Invalid, "picture.owner_not_a_centre", "Give a centre in `owner`, or a member of a network with `membersPublish`.");
     public static Refusal Erased { get; } = new(
-        RefusalKind.Gone, "picture.erased", "The picture with this `externalId` was erased, and stays erased. Go on without it.");
+        RefusalKind.Gone, "picture.erased", "The picture with this `externalId`, or the same photo, was erased and stays erased. Go on without it.");
     public static Refusal NoSuchLogo { get; } = new(
         RefusalKind.Invalid, "picture.no_such_logo", "`logo` is no picture of your organisation. Upload it with `POST /v1/pictures`.");
     public static Refusal Exists { get; } = new(

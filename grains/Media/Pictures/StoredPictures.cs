@@ -21,15 +21,18 @@ internal static class StoredPictures
 
     public static ImmutableArray<Statement> StoreStatements(
         PictureId id,
+        Photo photo,
         PictureCaption caption,
         ImmutableArray<PictureFile> files
     ) =>
         [
             Statement.Of(
                 $"""
-                INSERT INTO picture (id, alt, focus_x, focus_y, widths, height)
+                INSERT INTO picture (id, alt, focus_x, focus_y, widths, height, owner, pixels)
                 VALUES ({id.Value}, {caption.Alt}, {caption.FocusX}, {caption.FocusY},
-                  {string.Join(' ', files.Select(it => it.Width))}, {files[^1].Height})
+                  {string.Join(' ', files.Select(it => it.Width))}, {files[
+                    ^1
+                ].Height}, {photo.Owner.Value}, {photo.Pixels})
                 """
             ),
             .. StoreFilesStatements(id, files),
@@ -67,6 +70,21 @@ internal static class StoredPictures
             Statement.OfErasure($"DELETE FROM file_part WHERE upload = {UploadKeyOf(id)}"),
             Statement.OfErasure($"DELETE FROM picture WHERE id = {id.Value}"),
         ];
+
+    /// <summary>Erases all copies of a photo.</summary>
+    public static ImmutableArray<Statement> EraseStatements(Photo photo)
+    {
+        const string Copies = "FROM picture WHERE owner = @p0 AND pixels = @p1";
+        const string Uploads = $"SELECT '{UploadPrefix}' || id {Copies}";
+        return
+        [
+            new($"DELETE FROM file_part WHERE upload IN ({Uploads})", [photo.Owner.Value, photo.Pixels])
+            {
+                IsErasure = true,
+            },
+            new($"DELETE {Copies}", [photo.Owner.Value, photo.Pixels]) { IsErasure = true },
+        ];
+    }
 
     /// <summary>Erases the picture of an update whose text is erased, unless something else shows it.</summary>
     /// <remarks>

@@ -122,6 +122,16 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         return events is [PictureRemoved { ByStaff: true }];
     }
 
+    public Task<ErasedPictureFilter> FindErasedPictures(UpdateDraft draft, CancellationToken cancellation) =>
+        ErasedPictureFilter.Load(readModel, draft, cancellation);
+
+    public Task<ErasedPictureFilter> FindErasedPictures(
+        UpdateId update,
+        OrganisationId owner,
+        UpdateChange change,
+        CancellationToken cancellation
+    ) => ErasedPictureFilter.Load(readModel, update, owner, change, cancellation);
+
     /// <summary>Returns those of the pictures that the owner does not have.</summary>
     public async Task<ImmutableArray<PictureId>> MissingPictures(
         OrganisationId owner,

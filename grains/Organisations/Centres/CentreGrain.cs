@@ -155,7 +155,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
     }
 
     private async Task<bool> IsPictureUnknownOrNotOwned(PictureId? picture, CancellationToken cancellation) =>
-        picture is { Value.Length: > 0 } id && (await GrainFactory.Picture(id).Get(cancellation)).Value?.Owner != Id;
+        picture is { Value.Length: > 0 } id && await GrainFactory.Picture(id).FindOwner(cancellation) != Id;
 
     private async Task<bool> IsNameTaken(Caller by, string name, CancellationToken cancellation) =>
         Committed.RequiresNameUniquenessCheck(by, name) && await names.IsTakenByMemberOrNetwork(name, cancellation);

@@ -210,9 +210,13 @@ internal sealed record ApiKey
     /// <summary>
     /// Authenticates the caller. The refusal is always the same, so that it reveals nothing about the key.
     /// </summary>
-    public Outcome<Caller> Authenticate(KeyId id, string presented, Role? personsRole, DateTimeOffset now)
+    public Outcome<Caller> Authenticate(KeyId id, string presented, Role? personsRole, DateTimeOffset now) =>
+        MatchesSecret(presented) ? HolderAt(id, personsRole, now) : KeyRefusals.Unknown;
+
+    /// <summary>The caller that the key stands for, while it is valid.</summary>
+    public Outcome<Caller> HolderAt(KeyId id, Role? personsRole, DateTimeOffset now)
     {
-        if (!MatchesSecret(presented) || Request is not { Purpose: not KeyPurpose.SignInLink } request)
+        if (Request is not { Purpose: not KeyPurpose.SignInLink } request)
         {
             return KeyRefusals.Unknown;
         }

@@ -280,6 +280,14 @@ internal sealed class KeyGrain(
         return outcome.Select(it => it with { Generation = access?.Generation });
     }
 
+    public async Task<Outcome<Caller>> GetHolder(CancellationToken cancellation)
+    {
+        var key = Committed;
+        DeactivateSoonIfUnknown();
+        var access = await LoadPersonAccess(key.Request, cancellation);
+        return key.HolderAt(Id, access?.Role, clock.GetUtcNow());
+    }
+
     private async Task<Outcome<KeyView>> IssueWithSecret(
         Command command,
         KeyRequest request,

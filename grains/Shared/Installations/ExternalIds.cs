@@ -7,7 +7,7 @@ namespace NetworkBackend.Shared.Installations;
 
 /// <summary>Derives this server's ids from the ids that clients use for their own posts and uploads.</summary>
 /// <remarks>
-/// <para>Ids are salted, because the id of a picture for members is all that protects it. The salt is in the database
+/// <para>Ids are salted, so that outsiders cannot confirm a guess at an external id. The salt is in the database
 /// and not among the secrets: those can be replaced, which would double every post.</para>
 /// <para>The server derives the id of each mirrored update or upload from a salted hash of two values: the organisation
 /// that owns it, and its id on the other website. Every request about one post therefore reaches the same grain, and

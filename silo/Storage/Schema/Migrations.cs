@@ -97,6 +97,11 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<MigrationScr
                         await PictureEncryption.EncryptAll(database, session);
                     }
 
+                    if (script.Number == PictureDigests.Migration)
+                    {
+                        await PictureDigests.FillAll(session);
+                    }
+
                     await session.Execute(
                         $"INSERT INTO schema_script (number, name, checksum, form, applied_at) VALUES ({script.Number}, {script.Name}, {script.Checksum}, {script.CompatibilityLevel}, {clock.GetUtcNow()})"
                     );

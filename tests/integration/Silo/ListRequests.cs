@@ -262,6 +262,7 @@ internal static class ListRequests
         (typeof(IPictureQueries), "who may see some", it =>
             it.PictureQueries.Audiences([new("pic-00000001"), new("pic-00000002")], none)
         ),
+        (typeof(IPictureQueries), "an erased copy", it => it.PictureQueries.FindErasedCopy(new(Owner, "00"), none)),
         (typeof(IPictureQueries), "a file", it => it.PictureQueries.File(new("pic-00000001"), 480, none)),
         (typeof(IFileQueries), "a centre's", it =>
             it.FileQueries.OfOwner(Owner, [new("fil-00000001"), new("fil-00000002")], none)
@@ -269,7 +270,6 @@ internal static class ListRequests
         (typeof(IFileQueries), "one to send", it =>
             it.FileQueries.Serve(Caller.Public, new("fil-00000001"), null, none)
         ),
-        (typeof(IFileQueries), "earlier versions", it => it.FileQueries.Older([new("fil-00000001")], none)),
         (typeof(IFileQueries), "texts", it => it.FileQueries.Texts([new("fil-00000001")], none)),
         (typeof(IFileQueries), "properties", it => it.FileQueries.Properties([new("fil-00000001")], none)),
         (typeof(IFileQueries), "a part", it => it.FileQueries.Part(new("fil-00000001"), 0, none)),

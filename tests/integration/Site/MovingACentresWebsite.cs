@@ -314,7 +314,9 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         async Task ImportWith(string files)
         {
             await Task.WhenAll(
-                files.Select(it => File.WriteAllBytesAsync(Path.Combine(uploads, $"{it}.jpg"), Drawings.Jpeg(60, 40)))
+                files.Select(it =>
+                    File.WriteAllBytesAsync(Path.Combine(uploads, $"{it}.jpg"), Drawings.Jpeg(60 + it - 'a', 40))
+                )
             );
             await Import(site, centre);
         }

@@ -21,6 +21,38 @@ public partial class WorkingInABrowser
         PostAndCorrect(hasScripts: false);
 
     [BrowserFact]
+    public async Task an_erased_photo_is_added_to_a_post_only_after_a_yes()
+    {
+        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
+        var page = await context.NewPageAsync();
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "editor"));
+        var png = Drawings.Png(333, 222);
+        var erased = await site.Operator.UploadPhoto("sagatun", png);
+        await site.Operator.Delete($"/v1/pictures/{erased}").IsStatus(204);
+        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = "Skriv en sak" }));
+        var rows = page.Locator("[data-picture]");
+        var question = page.GetByText("Vil dere bruke det likevel?");
+
+        await page.Locator(".pictures > label [type=file]")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "tur.png",
+                    MimeType = "image/png",
+                    Buffer = png,
+                }
+            );
+
+        await Assertions.Expect(question).ToBeVisibleAsync();
+        await Assertions.Expect(rows).ToHaveCountAsync(0);
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "Ja, bruk bildet likevel" }).ClickAsync();
+
+        await Assertions.Expect(rows).ToHaveCountAsync(1);
+        await Assertions.Expect(question).ToHaveCountAsync(0);
+    }
+
+    [BrowserFact]
     public async Task publishing_during_an_upload_waits_for_the_photos_unless_one_fails_or_the_form_changes()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });

@@ -20,7 +20,11 @@ public class EncryptingEarlierPictures
     {
         await using var data = await GoldenData.Load(release, variant);
         var files = await PlainFiles(data.Home);
-        var erased = files[0];
+
+        // The release's story uploads one small photo several times, with different descriptions.
+        var erased = files.GroupBy(it => it.Picture).First(it => it.Count() == 1).Single();
+        var copies = files.Where(it => it.Content.SequenceEqual(erased.Content)).ToArray();
+        Assert.True(copies.Length > 1);
         var backup = Path.Combine(Databases.CreateFolder(), "backup");
         Assert.Equal(0, (await data.Home.RunCommand("--backup-to", backup, "--with-secrets")).Code);
 
@@ -44,9 +48,12 @@ public class EncryptingEarlierPictures
             overwrite: true
         );
         await using var restored = await other.StartAt(GoldenAnswers.TimeOf(release, variant).AddMinutes(5));
-        await Serves(restored, data.OperatorKey, files.RemoveAll(it => it.Picture == erased.Picture));
+        await Serves(restored, data.OperatorKey, files.RemoveRange(copies));
         using var staff = restored.CreateClient(data.OperatorKey);
-        Assert.Equal(HttpStatusCode.NotFound, (await staff.GetAsync(erased.Address)).StatusCode);
+        foreach (var copy in copies)
+        {
+            Assert.Equal(HttpStatusCode.NotFound, (await staff.GetAsync(copy.Address)).StatusCode);
+        }
     }
 
     [PostgresFact]

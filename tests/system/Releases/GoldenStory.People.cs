@@ -123,7 +123,7 @@ internal sealed partial class GoldenStory
         var (shown, draft, removed) = (
             await UploadPicture("Folk rundt et bord"),
             await UploadPicture("Kari Nordmann på møtet"),
-            await UploadPicture("Et tomt rom")
+            await UploadPicture("Et tomt rom", "sal-480.jpg")
         );
         var update = await Send(
             "/v1/updates",
@@ -215,12 +215,10 @@ internal sealed partial class GoldenStory
         return (await stored.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()!;
     }
 
-    private async Task<string> UploadPicture(string alt)
+    private async Task<string> UploadPicture(string alt, string name = "bord-480.jpg")
     {
         using ByteArrayContent file = new(
-            await System.IO.File.ReadAllBytesAsync(
-                Path.Combine(Repository.Root, "deploy", "demo", "pictures", "bord-480.jpg")
-            )
+            await System.IO.File.ReadAllBytesAsync(Path.Combine(Repository.Root, "deploy", "demo", "pictures", name))
         );
         file.Headers.ContentType = new MediaTypeHeaderValue("image/jpeg");
         using var stored = await by.PostAsync($"/v1/pictures?owner=kbt&alt={Uri.EscapeDataString(alt)}", file);

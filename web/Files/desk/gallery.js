@@ -11,20 +11,24 @@ const inputIn = (parent, selector) => /** @type {HTMLInputElement} */ (parent.qu
 
 /**
  * Uploads a picture. Returns its id, or a message that names the file.
+ * A photo that was erased everywhere also gives the value that confirms it.
  * @param {File} file
  * @param {DOMStringMap} settings
- * @returns {Promise<{ id?: string, error?: string }>}
+ * @param {string} confirmation Empty unless the person wants an erased photo again.
+ * @returns {Promise<{ id?: string, error?: string, toConfirm?: string }>}
  */
-async function uploadPicture(file, { upload = '', unreadable, failed }) {
+async function uploadPicture(file, { upload = '', unreadable, failed, erased }, confirmation) {
   const picture = await readPicture(file);
   if (!picture) return { error: `${file.name}: ${unreadable}` };
   const body = new FormData();
   body.set('nr', newNumber());
   body.set('bilde', await smaller(file, picture));
+  if (confirmation) body.set('bruk-slettet', confirmation);
   URL.revokeObjectURL(picture.src);
   const answer = await fetch(upload, { method: 'POST', body, signal: abortAfter(120_000) }).catch(() => null);
   const text = await answer?.text().catch(() => '');
   if (answer?.ok && text?.startsWith('pic-')) return { id: text };
+  if (answer?.status === 409 && text) return { error: `${file.name}: ${erased}`, toConfirm: text };
   return { error: (answer?.status === 422 && text) || `${file.name}: ${failed}` };
 }
 
@@ -100,18 +104,36 @@ function editGallery(gallery) {
   };
 
   /**
+   * @param {HTMLElement} question
+   * @param {() => void} upload
+   */
+  const offerErasedPhoto = (question, upload) => {
+    const button = make('button', { type: 'button', className: 'quiet', textContent: gallery.dataset.useErased });
+    button.addEventListener('click', () => {
+      question.remove();
+      upload();
+    });
+    question.append(make('br', {}), button);
+  };
+
+  /**
    * @param {File} file
    * @param {Element | null} replaced The row whose place it takes.
    * @param {() => boolean} isIdle Whether the person has only waited since they chose the file.
+   * @param {string} confirmation
    */
-  const add = async (file, replaced, isIdle) => {
+  const add = async (file, replaced, isIdle, confirmation) => {
     const { most, tooMany } = gallery.dataset;
     showStatus();
     const count = list.querySelectorAll('[name^=uten-]:not(:checked)').length;
     const isFull = !replaced && count >= Number(most);
-    const { id, error } = isFull ? { id: '', error: `${file.name}: ${tooMany}` } : await uploadPicture(file, gallery.dataset);
+    const { id, error, toConfirm } = isFull
+      ? { id: '', error: `${file.name}: ${tooMany}`, toConfirm: '' }
+      : await uploadPicture(file, gallery.dataset, confirmation);
     if (!id) {
-      status.before(Object.assign(newTrouble(), { textContent: error }));
+      const message = Object.assign(newTrouble(), { textContent: error });
+      if (toConfirm) offerErasedPhoto(message, () => enqueue(file, replaced, watchIdle(), toConfirm));
+      status.before(message);
       stopWaiting();
       return;
     }
@@ -136,6 +158,29 @@ function editGallery(gallery) {
     stopWaiting();
   };
 
+  /**
+   * Uploads a picture after those that are on their way.
+   * @param {File} file
+   * @param {Element | null} replaced
+   * @param {() => boolean} isIdle
+   * @param {string} confirmation
+   */
+  const enqueue = (file, replaced, isIdle, confirmation) => {
+    unsent.push(file.name);
+    uploads = uploads.then(() => add(file, replaced, isIdle, confirmation)).catch((error) => giveUp(file, error)).then(() => {
+      unsent.shift();
+      showStatus();
+      if (unsent.length > 0) return;
+      // The new rows have pushed the message out of view.
+      gallery.querySelector('.trouble')?.scrollIntoView({ block: 'center' });
+      // A picture that has just arrived can lack its description.
+      if (pressed && !pressed.hasAttribute('formnovalidate') && !form.reportValidity()) stopWaiting();
+      const button = pressed;
+      pressed = null;
+      button?.click();
+    });
+  };
+
   gallery.addEventListener('change', (event) => {
     const input = /** @type {HTMLInputElement} */ (event.target);
     if (!input.files) return;
@@ -143,21 +188,7 @@ function editGallery(gallery) {
     for (const message of gallery.querySelectorAll('.trouble')) message.remove();
     stopWaiting();
     if (!gallery.matches('.scripted')) return;
-    for (const file of input.files) {
-      unsent.push(file.name);
-      uploads = uploads.then(() => add(file, input.closest('li'), isIdle)).catch((error) => giveUp(file, error)).then(() => {
-        unsent.shift();
-        showStatus();
-        if (unsent.length > 0) return;
-        // The new rows have pushed the message out of view.
-        gallery.querySelector('.trouble')?.scrollIntoView({ block: 'center' });
-        // A picture that has just arrived can lack its description.
-        if (pressed && !pressed.hasAttribute('formnovalidate') && !form.reportValidity()) stopWaiting();
-        const button = pressed;
-        pressed = null;
-        button?.click();
-      });
-    }
+    for (const file of input.files) enqueue(file, input.closest('li'), isIdle, '');
     input.value = '';
   });
 

@@ -14,6 +14,9 @@ public static class PictureUrls
     /// <summary>The default width in pixels, for feeds and link previews.</summary>
     public const int Usual = 960;
 
+    /// <summary>The query parameter with a <see cref="ShownPicture.Pass"/>.</summary>
+    public const string Pass = "pass";
+
     /// <summary>The width of previews at the desk, which browsers may not keep.</summary>
     internal const int Preview = 480;
 
@@ -30,11 +33,13 @@ public static class PictureUrls
     /// <param name="desk">
     /// The start page of an organisation's desk, for a URL below it; null for the public one.
     /// </param>
-    public static string PathOf(ShownPicture picture, int width = Usual, string? desk = null) =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"{(desk is null ? Public : new DeskLinks(desk).Pictures)}/{picture.Id}-{picture.Widths.FirstOrDefault(it => it >= width, picture.Width)}.jpg"
-        );
+    public static string PathOf(ShownPicture picture, int width = Usual, string? desk = null)
+    {
+        var folder = desk is null ? Public : new DeskLinks(desk).Pictures;
+        var size = picture.Widths.FirstOrDefault(it => it >= width, picture.Width);
+        var query = picture.Pass is null ? "" : $"?{Pass}={picture.Pass}";
+        return string.Create(CultureInfo.InvariantCulture, $"{folder}/{picture.Id}-{size}.jpg{query}");
+    }
 
     /// <summary>Returns the HTML attribute <c>srcset</c> with the sizes up to a width, and at least one.</summary>
     public static string SrcSetOf(ShownPicture picture, string? desk = null, int maxWidth = int.MaxValue)

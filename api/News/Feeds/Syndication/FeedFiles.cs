@@ -27,9 +27,8 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
             return problem;
         }
 
-        return RenderResponse(
-            FeedNoticeEntries.AddClosedCentresAndPlaceholder(await ReadListAsFeedOutput(request, at, cancellation), at)
-        );
+        var output = await ReadListAsFeedOutput(request.ReadBy(caller), at, cancellation);
+        return RenderResponse(FeedNoticeEntries.AddClosedCentresAndPlaceholder(output, at));
     }
 
     /// <summary>An archive of a feed of news, a redirect to it, or a problem.</summary>
@@ -53,7 +52,7 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
 
         if (
             ArchiveName.Parse(name) is not { } link
-            || await news.ReadArchive(request, link.Number, cancellation) is not { } archive
+            || await news.ReadArchive(request.ReadBy(caller), link.Number, cancellation) is not { } archive
         )
         {
             return SyndicationEndpoints.NoSuchArchive;

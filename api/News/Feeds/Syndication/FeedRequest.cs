@@ -1,4 +1,5 @@
 using NetworkBackend.Api.Http.Paging;
+using NetworkBackend.Keys;
 using NetworkBackend.Selections;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
@@ -13,6 +14,9 @@ internal sealed record FeedRequest(PublicList List, Selection Selection, Page Pa
     /// </summary>
     public bool IsForSubscribers { get; init; }
 
+    /// <summary>The key that reads a members' feed, for which its pictures get passes; otherwise null.</summary>
+    public KeyId? MembersKey { get; private init; }
+
     /// <summary>Readers of an English feed get the site's English menu and help.</summary>
     public FeedAddresses Addresses => new(Site) { Prefix = Selection.Language?.Split('-')[0] == "en" ? "/en" : "" };
 
@@ -24,6 +28,10 @@ internal sealed record FeedRequest(PublicList List, Selection Selection, Page Pa
 
     /// <summary>The URL of the WebSub hub; null for feeds of members, which are not distributed.</summary>
     public string? Hub => List.Feed?.MembersOf is null ? Addresses.Hub : null;
+
+    /// <summary>The request of this caller. Only a members' feed depends on its reader.</summary>
+    public FeedRequest ReadBy(Caller caller) =>
+        List.Feed?.MembersOf is null ? this : this with { MembersKey = caller.Key };
 
     /// <summary>The URL of the first page in a format.</summary>
     public string FirstPageUrl(FeedFormat format) => $"{Site}/feeds/{List.Name}.{format.Extension}{Page.Query}";

@@ -1,5 +1,7 @@
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Feeds;
+using NetworkBackend.Feeds.Syndication;
+using NetworkBackend.Pictures;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
@@ -13,7 +15,7 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
         FeedFilter filter = new(request.Selection, request.Page);
         var modified = await GetLastModified(feed, cancellation);
         var page = await grains.SyndicationQueries.Read(filter.ToQuery(feed), FeedExtrasToLoad(request), cancellation);
-        var output = ToFeedOutput(request, page);
+        var output = ToFeedOutput(request, await AddPicturePasses(request, page, cancellation));
         var selected = request.Selection.IsAll ? [] : output.Words.NamesOfSelectedFilters(feed, request.Selection, at);
         return output with
         {
@@ -35,6 +37,7 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
 
         var name = await grains.SyndicationQueries.NameOf(feed, cancellation);
         SyndicatedPage page = new(name, archive.Entries, archive.Gone, Next: null, archive.Changed, archive.Previous);
+        page = await AddPicturePasses(request, page, cancellation);
         return ToFeedOutput(request, page) with { Archive = archive.Link, LastModified = modified };
     }
 
@@ -59,6 +62,31 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
     {
         var now = clock.GetUtcNow();
         return ModificationDate.Of(await grains.SyndicationQueries.LastModified(feed, cancellation), now);
+    }
+
+    private async Task<SyndicatedPage> AddPicturePasses(
+        FeedRequest request,
+        SyndicatedPage page,
+        CancellationToken cancellation
+    )
+    {
+        if (request.MembersKey is not { } key)
+        {
+            return page;
+        }
+
+        var pictures = page.Entries.SelectMany(it => it.Figures()).Select(it => it.Picture.Id);
+        var passes = await grains.PicturePasses.Issue(key, [.. pictures], cancellation);
+        return page with { Entries = [.. page.Entries.Select(WithPasses)] };
+
+        SyndicatedEntry WithPasses(SyndicatedEntry entry) =>
+            entry with
+            {
+                Picture = entry.Picture is { } lead ? WithPass(lead) : null,
+                Gallery = [.. entry.Gallery.Select(it => it with { Picture = WithPass(it.Picture) })],
+            };
+
+        ShownPicture WithPass(ShownPicture picture) => picture with { Pass = passes.GetValueOrDefault(picture.Id) };
     }
 
     private static FeedExtras FeedExtrasToLoad(FeedRequest request) =>

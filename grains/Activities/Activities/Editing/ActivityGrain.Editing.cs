@@ -296,8 +296,8 @@ internal sealed partial class ActivityGrain : IActivityEditing
     {
         if (PictureOrNull(picture) is { } pictureId && pictureId != Committed.Facts?.Profile.Picture)
         {
-            var found = await GrainFactory.Picture(pictureId).Get(cancellation);
-            if (found.Value is null || !by.MayEditFor(found.Value.Owner))
+            var owner = await GrainFactory.Picture(pictureId).FindOwner(cancellation);
+            if (owner is null || !by.MayEditFor(owner.Value))
             {
                 return new(IsPictureMissing: true);
             }

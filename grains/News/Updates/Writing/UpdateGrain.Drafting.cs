@@ -119,6 +119,8 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
         StoredText? externalId = null
     )
     {
+        var erasedPictures = await lookup.FindErasedPictures(draft, cancellation);
+        draft = erasedPictures.ApplyTo(draft);
         var files = await lookup.FindFiles(draft.Owner, draft.Files, cancellation);
         draft = draft with { Content = draft.Content with { Files = files } };
         var context = await lookup.LoadContext(command.By, draft, cancellation);

@@ -78,6 +78,8 @@ internal sealed partial class UpdateGrain : IUpdateRevising
     {
         var before = Committed;
         change = await ResolveConflictingPictures(change, before, cancellation);
+        var erasedPictures = await lookup.FindErasedPictures(Id, before.Owner, change, cancellation);
+        change = erasedPictures.ApplyTo(change, before.Hashes);
         change = post?.MergeWithOtherWritersParts(change) ?? change;
         ImmutableArray<AttachedFile>? files = change.Files is { } ids
             ? await lookup.FindFiles(before.Owner, ids, cancellation)

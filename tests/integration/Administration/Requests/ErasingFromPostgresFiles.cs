@@ -113,7 +113,11 @@ public class ErasingFromPostgresFiles
         PictureId[] pictures = [new("pic-erased"), new("pic-kept")];
         PictureFile file = new(Width: 480, Height: 320, [.. "Forglemmegei"u8]);
         await storage.Events.Write(
-            [.. pictures.SelectMany(it => StoredPictures.StoreStatements(it, new("Et bål"), [file]))],
+            [
+                .. pictures.SelectMany(it =>
+                    StoredPictures.StoreStatements(it, Photo.Of(new("kbt"), [file]), new("Et bål"), [file])
+                ),
+            ],
             TestClock.Now,
             default
         );

@@ -169,7 +169,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
 
     public async Task<Reply> Upload(string list, string query)
     {
-        using ByteArrayContent file = new(list == "files" ? Papers.Pdf("Rapport") : Drawings.Png(8, 6));
+        using ByteArrayContent file = new(list == "files" ? Papers.Pdf("Rapport") : Drawings.UniquePng());
         file.Headers.ContentType = new(list == "files" ? "application/pdf" : "image/png");
         return await Gateway.Operator.Send("POST", $"/v1/{list}?{query}", file);
     }

@@ -1,3 +1,6 @@
+using System.Text.RegularExpressions;
+using NetworkBackend.Tests.Desk;
+
 namespace NetworkBackend.Tests.Pictures;
 
 /// <summary>A picture is public only while something public shows it.</summary>
@@ -162,30 +165,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     public async Task changes_of_a_members_only_picture_appear_only_in_the_members_change_log()
     {
         var (centre, picture) = await Uploaded();
-        var (network, other) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
-        foreach (var member in new[] { centre, other })
-        {
-            await gateway
-                .Operator.Post($"/v1/networks/{network}/invitations", new { member, role = "member" })
-                .IsStatus(201);
-            await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/accept", null).IsStatus(200);
-        }
-
-        await Publish(
-            await gateway
-                .Operator.Post(
-                    "/v1/updates",
-                    new
-                    {
-                        owner = centre,
-                        texts = Texts(),
-                        picture,
-                        audience = "members",
-                        networks = new[] { network },
-                    }
-                )
-                .IsStatus(201)
-        );
+        var (network, other) = await PublishForMembers(centre, picture);
         var end = await gateway.Public.ReadToEnd("/v1/changes");
 
         await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "Innad" }).IsStatus(200);
@@ -198,10 +178,84 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         );
         await reader.Get($"/v1/pictures/{picture}").IsStatus(200);
         await gateway.Public.Get($"/v1/pictures/{picture}").IsStatus(404);
-        Assert.Equal(
-            "no-cache, private",
-            (await gateway.Public.Get(File(picture))).IsStatus(200).Header("Cache-Control")
-        );
+    }
+
+    [Fact]
+    public async Task a_members_only_picture_needs_a_members_key_and_is_not_cached()
+    {
+        var (centre, picture) = await Uploaded();
+        var (_, other) = await PublishForMembers(centre, picture);
+        var member = await gateway.IssueKeyFor(other, "reader");
+        var outsider = await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader");
+        using var colleague = await Visitor.SignInAt(gateway, other);
+
+        var shown = await member.Get(File(picture)).IsStatus(200);
+
+        Assert.Equal("no-store, private", shown.Header("Cache-Control"));
+        await gateway.Public.Get(File(picture), ("If-None-Match", shown.Tag!)).IsProblem(404, "picture.not_found");
+        await outsider.Get(File(picture)).IsProblem(404, "picture.not_found");
+        await colleague.Open($"/desk/{other}/bilder/{picture}-480.jpg");
+    }
+
+    [Theory, InlineData("atom", "key"), InlineData("rss", "membership"), InlineData("json", "post")]
+    public async Task a_picture_in_a_members_feed_opens_without_a_header_while_the_feeds_key_may_read_it(
+        string format,
+        string ended
+    )
+    {
+        var (centre, picture) = await Uploaded();
+        var (network, other) = await PublishForMembers(centre, picture);
+        var reader = await gateway.IssueKeyFor(other, "reader");
+        var feed = await reader.Get($"/feeds/networks/{network}/members.{format}").IsStatus(200);
+        var found = Regex.Matches(System.Text.Encoding.UTF8.GetString(feed.Body), @"/pictures/[\w.?=-]+");
+        var address = Assert.Single(found.Select(it => it.Value).Distinct());
+        var pass = address.Split("?pass=")[1];
+        var another = await gateway.Operator.UploadPhoto(centre);
+        await PublishForMembers(centre, another, network);
+
+        Assert.Equal("no-store, private", (await gateway.Public.Get(address).IsStatus(200)).Header("Cache-Control"));
+        await gateway.Public.Get($"{File(another)}?pass={pass}").IsStatus(404);
+        await gateway.Public.Get(address[..^1]).IsStatus(404);
+        await gateway.Public.Get($"{File(picture)}?pass=x").IsStatus(404);
+
+        var update = (await reader.Get($"/v1/feeds/networks/{network}/members")).Items.Last().GetProperty("update");
+        var ending = ended switch
+        {
+            "key" => await gateway.Operator.Delete($"/v1/keys/{pass.Split('.')[0]}"),
+            "membership" => await gateway.Operator.Post($"/v1/networks/{network}/members/{other}/leave", null),
+            _ => await gateway.Operator.Post($"/v1/updates/{update}/withdraw", new { reason = "Feil" }, IfMatch.Any),
+        };
+        Assert.InRange(ending.Status, 200, 204);
+        await gateway.Public.Get(address).IsStatus(404);
+    }
+
+    /// <summary>Returns a new network, and another centre that belongs to it.</summary>
+    private async Task<(string Network, string Other)> PublishForMembers(string centre, string picture)
+    {
+        var (network, other) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
+        foreach (var member in new[] { centre, other })
+        {
+            await gateway
+                .Operator.Post($"/v1/networks/{network}/invitations", new { member, role = "member" })
+                .IsStatus(201);
+            await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/accept", null).IsStatus(200);
+        }
+
+        await PublishForMembers(centre, picture, network);
+        return (network, other);
+    }
+
+    private async Task PublishForMembers(string owner, string picture, string network)
+    {
+        var update = new
+        {
+            owner,
+            texts = Texts(),
+            picture,
+            audience = "members",
+            networks = new[] { network },
+        };
+        await Publish(await gateway.Operator.Post("/v1/updates", update).IsStatus(201));
     }
 
     private static string File(string picture, int width = 960) => $"/pictures/{picture}-{width}.jpg";

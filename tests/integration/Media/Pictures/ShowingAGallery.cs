@@ -41,7 +41,7 @@ public class ShowingAGallery(RunningGateway gateway)
             await host.Operator.Delete($"/v1/pictures/{ids[0]}").IsStatus(204);
 
             Assert.Equal(ids[1], (await host.Public.Get(path)).Text("picture"));
-            Assert.Equal(["", "Navngitt1", "Navngitt2"], Captions(await host.Public.Get($"{path}/revisions/1")));
+            Assert.Equal(["", "Navngitt1", "Navngitt2"], Captions(await host.Operator.Get($"{path}/revisions/1")));
             foreach (var output in outputs)
             {
                 Assert.Matches($"(?s)^(?!.*({ids[0]}|Rettet0)).*Rettet1.*Rettet2", await Body(host, output));
@@ -203,7 +203,7 @@ public class ShowingAGallery(RunningGateway gateway)
 
     private static async Task<string> Upload(RunningGateway host, string owner)
     {
-        using ByteArrayContent file = new(Drawings.Png(8, 6));
+        using ByteArrayContent file = new(Drawings.UniquePng());
         file.Headers.ContentType = new("image/png");
         return (await host.Operator.Send("POST", $"/v1/pictures?owner={owner}&alt=Fjell", file))
             .IsStatus(201)

@@ -115,6 +115,27 @@ public sealed class FollowingAPostsPicture(RunningGateway gateway) : NewsFromSou
     }
 
     [Fact]
+    public async Task an_erased_photo_leaves_other_posts_and_a_later_post_arrives_without_it()
+    {
+        var photo = await Import();
+        var second = Named("2", "vaar", "Vårtur", $"<p>Vi gikk til vannet og kokte kaffe.</p>{Trip}");
+        var third = Named("3", "host", "Høsttur", $"<p>Neste gang plukker vi sopp i skogen.</p>{Trip}");
+        Serve(Feed(second));
+        await PollSource(_source);
+        _id = Assert.Single((await ReadFeedUpdateIds()).Except([_id]));
+        var copy = Assert.Single(await ReadPictures());
+
+        await Editor.Delete($"/v1/pictures/{photo}", IfMatch.Any).IsStatus(204);
+        var earlier = await ReadFeedUpdateIds();
+        Serve(Feed(third + second));
+        await PollSource(_source);
+
+        await Editor.Get($"/v1/pictures/{copy}").IsStatus(404);
+        _id = Assert.Single((await ReadFeedUpdateIds()).Except(earlier));
+        Assert.Empty(await ReadPictures());
+    }
+
+    [Fact]
     public async Task a_new_signature_or_a_further_picture_causes_no_download_and_no_change()
     {
         await Import();

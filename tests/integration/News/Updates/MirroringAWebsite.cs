@@ -277,7 +277,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal("Navngitt på toppen", changed.Json.GetProperty("pictures")[0].GetProperty("caption").GetString());
 
         await _program.Delete($"/v1/pictures/{id}").IsStatus(204);
-        await SendWith("Navngitt på toppen", "Ola").IsProblem(422, "update.no_such_picture");
+        await SendWith("Navngitt på toppen", "Per").IsStatus(200);
         Assert.DoesNotContain(
             "Navngitt",
             (await _program.Get($"{Posts}/17")).IsStatus(200).Json.GetRawText(),

@@ -5,6 +5,15 @@ namespace NetworkBackend.Tests.Pictures;
 /// <summary>Pictures for tests: the left half red, the right half blue.</summary>
 internal static class Drawings
 {
+    private static int drawn;
+
+    /// <summary>A small PNG whose pixels no earlier call has returned, so that erasing it leaves the others.</summary>
+    public static byte[] UniquePng()
+    {
+        var (row, column) = Math.DivRem(Interlocked.Increment(ref drawn), 64);
+        return Png(64 + column, 64 + row);
+    }
+
     public static byte[] Png(int width, int height) => Encoded(width, height, SKEncodedImageFormat.Png);
 
     public static byte[] Jpeg(int width, int height) => Encoded(width, height, SKEncodedImageFormat.Jpeg);

@@ -5,15 +5,13 @@ namespace NetworkBackend.Tests.Pictures;
 internal static class UploadedPhotos
 {
     /// <summary>Returns the id of a new picture.</summary>
-    public static async Task<string> UploadPhoto(this Client editor, string owner)
+    /// <param name="png">The file; null for a photo of which there is no other copy.</param>
+    public static async Task<string> UploadPhoto(this Client editor, string owner, byte[]? png = null)
     {
-        ByteArrayContent file = new(Drawings.Png(64, 64));
-        var stored = await editor.Send(
-            "POST",
-            $"/v1/pictures?owner={owner}&alt=Turfolk",
-            file,
-            ("Content-Type", "image/png")
-        );
+        var stored = await editor.SendPhoto(png ?? Drawings.UniquePng(), $"owner={owner}&alt=Turfolk");
         return stored.IsStatus(201).Text("id");
     }
+
+    public static Task<Reply> SendPhoto(this Client editor, byte[] png, string query) =>
+        editor.Send("POST", $"/v1/pictures?{query}", new ByteArrayContent(png), ("Content-Type", "image/png"));
 }

@@ -111,7 +111,7 @@ public class ConnectingAWebsite(Sandbox sandbox)
             "Tekst.",
             $"https://senteret.example/?p={number}",
             new(2021, number, 1, 12, 0, 0, TimeSpan.Zero),
-            new($"https://senteret.example/{number}.png", Alt: "", Drawings.Png(8, 6))
+            new($"https://senteret.example/{number}.png", Alt: "", Drawings.Png(8 + number, 6))
         );
 
     private async Task<string> LeaderKey() =>

@@ -7,6 +7,11 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Pictures;
 
+/// <summary>The model of the question before a photo is erased.</summary>
+/// <param name="Picture">The copy that staff chose.</param>
+/// <param name="Uses">The items that have any of the organisation's copies.</param>
+public sealed record PhotoToErase(ShownPicture Picture, ImmutableArray<PhotoUse> Uses);
+
 /// <summary>Shows staff their pictures, also those that are not public, and uploads and erases single ones.</summary>
 internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, PictureUploads uploads) : IDeskSection
 {
@@ -22,15 +27,28 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
                 "GET",
                 DeskLinks.Routes.ErasePicture(new("{id}")),
                 Role.Editor,
-                renderer.CreateShowPageHandler<ErasePicturePage, PictureView>(FindOwnPicture)
+                renderer.CreateShowPageHandler<ErasePicturePage, PhotoToErase>(FindOwnPicture)
             ),
             new("erasePicture", "POST", DeskLinks.Routes.ErasePicture(new("{id}")), Role.Editor, Erase),
         ];
 
-    /// <summary>Answers the desk's script with the id of the picture, or with a message for staff.</summary>
+    /// <summary>
+    /// Answers the desk's script with the id of the picture, with a message for staff, or with the value that confirms
+    /// an erased photo.
+    /// </summary>
     private async Task<DeskResponse> Upload(DeskRequest request, CancellationToken cancellation)
     {
         var storedRequest = await uploads.StoreUploads(request, cancellation);
+        if (storedRequest.ReadTextOrNull(PictureUploads.ErasedPictures) is { } pixels)
+        {
+            return new()
+            {
+                PageContent = pixels,
+                MediaType = "text/plain; charset=utf-8",
+                StatusCode = StatusCodes.Status409Conflict,
+            };
+        }
+
         var id = storedRequest.ReadTextOrNull(PictureUploads.Id);
         return new()
         {
@@ -53,12 +71,21 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
             : await renderer.RenderDeskPage<ErasePicturePage>(request.Context.WithError(erased.Refusal), picture);
     }
 
-    private async Task<PictureView?> FindOwnPicture(DeskRequest request, CancellationToken cancellation)
+    private async Task<PhotoToErase?> FindOwnPicture(DeskRequest request, CancellationToken cancellation)
     {
-        var picture = request.RouteId<PictureId>() is { } id
-            ? (await grains.Picture(id).See(request.By, cancellation)).Value
-            : null;
-        return picture?.Owner == request.Organisation ? picture : null;
+        if (request.RouteId<PictureId>() is not { } id)
+        {
+            return null;
+        }
+
+        var picture = (await grains.Picture(id).See(request.By, cancellation)).Value;
+        if (picture is null || picture.Owner != request.Organisation)
+        {
+            return null;
+        }
+
+        var uses = await grains.Picture(id).ListUsesOfCopies(request.By, cancellation);
+        return uses.Succeeded ? new(picture.Picture, uses.Value) : null;
     }
 
     private async Task<DeskResponse> ServePicture(DeskRequest request, CancellationToken cancellation) =>

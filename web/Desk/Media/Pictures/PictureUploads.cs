@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Primitives;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
@@ -23,6 +24,13 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
 
     /// <summary>The checkbox that removes it.</summary>
     public const string Removed = "uten-bilde";
+
+    /// <summary>The fields in which the pixels of uploads are noted that were erased everywhere.</summary>
+    public const string ErasedPictures = "slettet-bilde",
+        ErasedLogo = "slettet-logo";
+
+    /// <summary>The checkbox that lets them in. Its value has their pixels, so that it covers no other photo.</summary>
+    public const string Confirmed = "bruk-slettet";
 
     /// <summary>Returns a picture with its caption; null if there is none.</summary>
     public static async Task<ShownPicture?> FindPicture(
@@ -102,14 +110,23 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
             it is { Name: First or More or LogoForm.File, Length: > 0 } && request.Context.MayEdit
         );
         List<string> unreadable = [];
+        List<string> erased = [];
         foreach (var (index, file) in files.Index())
         {
             var isFirst = file == request.SubmittedFields.Files[First];
             var alt = isFirst ? request.ReadLine("alt", PictureCaptionLimits.Alt) : "";
-            switch (await StoreUploads(request, file, $":picture-{index}", alt, cancellation))
+            var sizes = await Encode(file, cancellation);
+            if (sizes.IsEmpty)
             {
-                case null:
-                    unreadable.Add(request.Context.Words.InQuotationMarks(file.FileName));
+                unreadable.Add(request.Context.Words.InQuotationMarks(file.FileName));
+                continue;
+            }
+
+            switch (await Store(request, sizes, $":picture-{index}", alt, cancellation))
+            {
+                case { Refusal.Kind: RefusalKind.Gone }:
+                    erased.Add(request.Context.Words.InQuotationMarks(file.FileName));
+                    request = NoteErasedPhoto(request, file, Photo.Of(request.Organisation, sizes));
                     break;
                 case { Refusal: { } refusal }:
                     request = request.WithError(refusal);
@@ -124,9 +141,19 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
         }
 
         request = order.IsEmpty ? request : request.WithFields((PictureOrder.Name, string.Join(' ', order)));
-        return unreadable.Count == 0
-            ? request
-            : request.WithError($"{string.Join(", ", unreadable)}: {request.Context.Words.UnreadablePicture}");
+        var words = request.Context.Words;
+        List<string> errors = [];
+        if (unreadable.Count > 0)
+        {
+            errors.Add($"{string.Join(", ", unreadable)}: {words.UnreadablePicture}");
+        }
+
+        if (erased.Count > 0)
+        {
+            errors.Add($"{string.Join(", ", erased)}: {words.PhotoWasErased} {words.TickAndChooseAgain}");
+        }
+
+        return errors.Count == 0 ? request : request.WithError(string.Join(' ', errors));
     }
 
     /// <summary>
@@ -148,28 +175,35 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
             : null;
     }
 
-    /// <summary>Null if the file is no picture.</summary>
-    private async Task<Outcome<PictureView>?> StoreUploads(
+    private static DeskRequest NoteErasedPhoto(DeskRequest request, IFormFile file, Photo photo)
+    {
+        var field = file.Name == LogoForm.File ? ErasedLogo : ErasedPictures;
+        return request.WithFields((field, StringValues.Concat(request.SubmittedFields[field], photo.Pixels)));
+    }
+
+    /// <summary>Empty if the file is no picture.</summary>
+    private async Task<ImmutableArray<PictureFile>> Encode(IFormFile file, CancellationToken cancellation)
+    {
+        var content = new byte[file.Length];
+        await using var stream = file.OpenReadStream();
+        await stream.ReadExactlyAsync(content, cancellation);
+        return await encode(content, cancellation);
+    }
+
+    private Task<Outcome<PictureView>> Store(
         DeskRequest request,
-        IFormFile file,
+        ImmutableArray<PictureFile> sizes,
         string step,
         string alt,
         CancellationToken cancellation
     )
     {
-        var content = new byte[file.Length];
-        await using var stream = file.OpenReadStream();
-        await stream.ReadExactlyAsync(content, cancellation);
-        var sizes = await encode(content, cancellation);
         var picture = grains.Picture(request.DeriveId<PictureId>("pic", step));
-        return sizes.IsEmpty
-            ? null
-            : await picture.Store(
-                request.CreateCommand(step),
-                request.Organisation,
-                new PictureCaption(alt),
-                sizes,
-                cancellation
-            );
+        var command = request.CreateCommand(step);
+        var pixels = Photo.Of(request.Organisation, sizes).Pixels;
+        var isConfirmed = request.SubmittedFields[Confirmed].ToString().Contains(pixels, StringComparison.Ordinal);
+        return isConfirmed
+            ? picture.StoreDespiteErasure(command, request.Organisation, new(alt), sizes, cancellation)
+            : picture.Store(command, request.Organisation, new(alt), sizes, cancellation);
     }
 }

@@ -1,3 +1,4 @@
+using NetworkBackend.Pictures;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Pictures;
@@ -29,10 +30,6 @@ internal static class PictureWords
             "Bildet kom ikke fram. Velg det på nytt. Alt annet står her fortsatt.",
             "Bildet kom ikkje fram. Vel det på nytt. Alt anna står her framleis.",
             "The photo could not be uploaded. Please select it again. The rest of your work has been kept."];
-        public string PicturesHaveAddresses => words[
-            "Alle som har adressen til et bilde, kan åpne det, også når saken bare er for medlemmer.",
-            "Alle som har adressa til eit bilde, kan opne det, òg når saka berre er for medlemmer.",
-            "Anyone with a link to a photo can open it, even if the update is members-only."];
         public string ErasePictureEverywhere => words[
             "Slett bildet overalt",
             "Slett bildet overalt",
@@ -41,10 +38,35 @@ internal static class PictureWords
             "Bildet og bildeteksten blir borte fra alle saker, aktiviteter og sider, også fra tidligere versjoner. Si fra selv til andre som kan ha delt det.",
             "Bildet og bildeteksten blir borte frå alle saker, aktivitetar og sider, òg frå tidlegare versjonar. Sei frå sjølv til andre som kan ha delt det.",
             "The photo and its caption will be removed from all updates, activities and pages, including earlier versions. Nobody is notified, so tell anyone who may have shared it."];
-        public string OtherCopiesStay => words[
-            "Er det samme fotoet lastet opp flere ganger, eller hentet med flere saker fra en nettside, blir de andre kopiene stående. Se etter dem, og slett hver av dem. Slett fotoet på nettsiden også, ellers kan det komme igjen med en ny sak.",
-            "Er det same fotoet lasta opp fleire gonger, eller henta med fleire saker frå ei nettside, blir dei andre kopiane ståande. Sjå etter dei, og slett kvar av dei. Slett fotoet på nettsida òg, elles kan det kome att med ei ny sak.",
-            "If the same photo was uploaded more than once, or imported with several posts from a website, the other copies will remain. Look for them and erase each one. Delete the photo on the website too, or it may return with a new post."];
+        public string PhotoIsErasedFrom => words[
+            "Bildet blir slettet herfra:", "Bildet blir sletta herifrå:", "The photo will be erased from:"];
+        public string PhotoIsUnused => words[
+            "Bildet er ikke lagret i noen sak, aktivitet eller side.",
+            "Bildet er ikkje lagra i noka sak, aktivitet eller side.",
+            "The photo has not been saved in any update, activity or page."];
+        public string OnlyInEarlierVersion => words[
+            "i en tidligere versjon", "i ein tidlegare versjon", "in an earlier version"];
+        public string ErasedPhotoStaysOut => words[
+            "Kommer det samme bildet igjen fra nettsiden deres eller et program, tar vi det ikke inn. En utgave som er beskåret, forminsket eller lagret på nytt, regnes som et annet bilde.",
+            "Kjem det same bildet att frå nettsida dykkar eller eit program, tek vi det ikkje inn. Ei utgåve som er skoren til, forminska eller lagra på nytt, blir rekna som eit anna bilde.",
+            "If your website or a program sends the same photo again, it will be left out. A cropped, resized or re-saved version counts as a different photo."];
+        public string NameOfPhotoPlace(PhotoPlace place) => place switch
+        {
+            PhotoPlace.Update => words["Sak", "Sak", "Update"],
+            PhotoPlace.Activity => words["Aktivitet", "Aktivitet", "Activity"],
+            PhotoPlace.CentreProfile => words["Senterets side", "Sida til senteret", "Centre page"],
+            _ => words.Logo,
+        };
+        public string PhotoWasErased => words[
+            "Dere har slettet dette bildet overalt, kanskje fordi noen ba om det. Vil dere bruke det likevel?",
+            "De har sletta dette bildet overalt, kanskje fordi nokon bad om det. Vil de bruke det likevel?",
+            "This photo was erased everywhere, perhaps at someone’s request. Do you still want to use it?"];
+        public string TickAndChooseAgain => words[
+            "Da krysser du av for det, og velger bildet på nytt.",
+            "Då kryssar du av for det, og vel bildet på nytt.",
+            "If so, tick the box and select the photo again."];
+        public string UseErasedPhoto => words[
+            "Ja, bruk bildet likevel", "Ja, bruk bildet likevel", "Yes, use the photo anyway"];
         public string PicturesLeftOut => words[
             "Teksten er limt inn uten disse bildene",
             "Teksten er limt inn utan desse bilda",

@@ -32,9 +32,9 @@ internal sealed class SharedMessages : IDeskMessages
 
     public static DeskMessage PictureErased { get; } = new(
         "bilde-slettet-ok",
-        "Bildet er slettet. Andre kopier av det samme fotoet må dere slette hver for seg.",
-        "Biletet er sletta. Andre kopiar av det same fotoet må de slette kvar for seg.",
-        "Photo erased. Any other copies of it must be erased separately.");
+        "Bildet er slettet overalt.",
+        "Bildet er sletta overalt.",
+        "Photo erased everywhere.");
 
     public static DeskMessage UnsavedTextErased { get; } = new(
         "tekst-slettet-ok",

@@ -74,7 +74,6 @@ public class EditingAGallery(RunningGateway gateway)
         var page = kari.Path;
         await kari.Press(Save, ($"uten-{ids[1]}", "on"));
         await kari.Follow("Slett bildet overalt");
-        kari.Shows("blir de andre kopiene stående");
         await kari.Press("Slett for godt");
 
         await kari.Open($"{page}/versjoner/1");
@@ -115,7 +114,7 @@ public class EditingAGallery(RunningGateway gateway)
             "Publiser",
             ("tittel-nb", "Tur"),
             ("tekst-nb", "Vi gikk."),
-            ("bilde", new[] { photo, photo, photo }),
+            ("bilde", new[] { NewPhoto(), NewPhoto(), NewPhoto() }),
             ("alt", "Fjellet")
         );
         var page = kari.Path;
@@ -155,7 +154,7 @@ public class EditingAGallery(RunningGateway gateway)
             "Forhåndsvis",
             ("tittel-nb", "Tur"),
             ("tekst-nb", "Vi gikk."),
-            ("bilde", new[] { photo, photo, photo })
+            ("bilde", new[] { NewPhoto(), NewPhoto(), NewPhoto() })
         );
         var ids = Rows(writer);
         await writer.Press(
@@ -167,6 +166,8 @@ public class EditingAGallery(RunningGateway gateway)
         Assert.Equal(["A", "B", "C"], Captions(writer));
         return ids;
     }
+
+    private static NamedFile NewPhoto() => new(Drawings.UniquePng(), "foto.png");
 
     private static string[] Rows(Visitor writer) => Typist.ValueOf(writer, "bilder")!.Split(' ');
 
