@@ -6,7 +6,7 @@ using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Networks;
 using NetworkBackend.Tests.Pictures;
 
-namespace NetworkBackend.Tests.Access;
+namespace NetworkBackend.Tests.Access.TakenOut;
 
 /// <summary>A centre's leader at the desk and its program, who write marked texts, photos and files.</summary>
 internal sealed class Authors(RunningGateway gateway, SmallNetwork network, Visitor staff) : IDisposable

@@ -1,8 +1,8 @@
 using NetworkBackend.Activities;
-using static NetworkBackend.Tests.Access.Authors;
-using static NetworkBackend.Tests.Access.Removal;
+using static NetworkBackend.Tests.Access.TakenOut.Authors;
+using static NetworkBackend.Tests.Access.TakenOut.Removal;
 
-namespace NetworkBackend.Tests.Access;
+namespace NetworkBackend.Tests.Access.TakenOut;
 
 /// <summary>Each method publishes something marked in the programme, and returns the ways to take it out.</summary>
 internal sealed class MarkedActivities(Authors authors)

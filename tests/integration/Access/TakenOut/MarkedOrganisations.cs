@@ -1,8 +1,8 @@
 using NetworkBackend.Tests.Desk;
-using static NetworkBackend.Tests.Access.Authors;
-using static NetworkBackend.Tests.Access.Removal;
+using static NetworkBackend.Tests.Access.TakenOut.Authors;
+using static NetworkBackend.Tests.Access.TakenOut.Removal;
 
-namespace NetworkBackend.Tests.Access;
+namespace NetworkBackend.Tests.Access.TakenOut;
 
 /// <summary>Each method publishes something marked in a profile or a hearing, and returns the ways to take it out.</summary>
 internal sealed class MarkedOrganisations(Authors authors)

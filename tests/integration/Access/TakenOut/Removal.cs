@@ -1,4 +1,4 @@
-namespace NetworkBackend.Tests.Access;
+namespace NetworkBackend.Tests.Access.TakenOut;
 
 /// <summary>One way of taking a marked text, photo or file out of a public item.</summary>
 internal sealed record Removal(string Name, Func<Task> Run)

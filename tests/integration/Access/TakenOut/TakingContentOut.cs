@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Faults;
 
-namespace NetworkBackend.Tests.Access;
+namespace NetworkBackend.Tests.Access.TakenOut;
 
 /// <summary>Staff and programs edit, replace, remove and erase marked texts, photos and files of each public kind.</summary>
 /// <remarks>
