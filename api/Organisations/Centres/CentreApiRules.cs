@@ -20,16 +20,17 @@ internal static class CentreApiRules
             """
             - The centre disappears from all lists and the search; `/v1/centres?closed=true` lists the centres that have
               closed down. The centre's own page remains available.
-            - Its updates, activities and memberships are kept. Its staff can still correct them, and end the centre's part
-              in them.
+            - Its updates, past activities and memberships are kept. Its staff can still correct them, and end the
+              centre's part in them.
+            - It leaves other organisations' coming activities and declines their invitations, and their owners get a
+              task. It leaves a cancelled or past activity when that gets a new date. Its own coming activities take no
+              more registrations (`409 registration.not_open`).
             - It cannot create or join an update, activity, offering, consultation, source or membership
               (`409 centre.closed`). It cannot publish its drafts, confirm an activity, sign a joint response or apply to a
-              network. Nor can it be invited, accept an invitation, or become a partner in an activity. If it co-organises
-              another centre's activity, it is removed as an organiser when that activity is confirmed or opened for
-              registration.
+              network. Nor can it be invited, accept an invitation, or become a partner in an activity.
 
-            `POST /v1/centres/{id}/reopen` reopens the centre. No other organisation can take the id of a centre that has
-            closed down.
+            `POST /v1/centres/{id}/reopen` reopens the centre. The owners of the activities that it left must invite it
+            again. No other organisation can take the id of a centre that has closed down.
             """
         );
 

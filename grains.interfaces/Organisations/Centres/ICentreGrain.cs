@@ -51,7 +51,10 @@ public interface ICentreGrain : ITells
     [Alias("redact-earlier-profiles")]
     Task<Outcome<CentreView>> RedactEarlierProfiles(Command command, string reason, CancellationToken cancellation);
 
-    /// <summary>Closes the centre, or names another successor. For operators. Idempotent.</summary>
+    /// <summary>
+    /// Closes the centre, or names another successor. The centre then leaves other organisations' coming activities,
+    /// also after a crash. For operators. Idempotent.
+    /// </summary>
     [Alias("close")]
     Task<Outcome<CentreView>> Close(Command command, OrganisationId? successor, CancellationToken cancellation);
 

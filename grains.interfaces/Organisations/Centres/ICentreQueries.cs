@@ -1,3 +1,5 @@
+using NetworkBackend.Activities;
+
 namespace NetworkBackend.Centres;
 
 /// <summary>Lists centres. Stateless; any key works.</summary>
@@ -40,6 +42,12 @@ public interface ICentreQueries : IGrainWithStringKey
     /// </summary>
     [Alias("expects-people")]
     Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the activities that name the centre in any role, and that have not ended or can get another date.
+    /// </summary>
+    [Alias("coming-activities")]
+    Task<ImmutableArray<ActivityId>> ComingActivities(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Returns those of the given ids that are not centres.</summary>
     [Alias("missing")]

@@ -1,9 +1,15 @@
 namespace NetworkBackend.Centres;
 
 /// <summary>
-/// The outbox message that says which of a centre's telephone number and address has changed, or who succeeds it.
+/// The outbox message that says which of a centre's telephone number and address has changed, that it has closed down,
+/// or who succeeds it.
 /// </summary>
-internal sealed record CentreChangeMessage(bool Telephone, bool Address, OrganisationId? Successor = null)
+internal sealed record CentreChangeMessage(
+    bool Telephone,
+    bool Address,
+    OrganisationId? Successor = null,
+    bool ClosedDown = false
+)
 {
     /// <summary>The message for a new profile; null for none. A new centre has no opening hours yet.</summary>
     public static string? JsonForChange(CentreProfile? before, CentreProfile? after)
@@ -15,9 +21,12 @@ internal sealed record CentreChangeMessage(bool Telephone, bool Address, Organis
         return before is not null && (message.Telephone || message.Address) ? JournalJson.Write(message) : null;
     }
 
-    /// <summary>The message for a closing; null if it names no new successor.</summary>
-    public static string? JsonForChange(CentreClosing? before, CentreClosing? after) =>
-        after?.Successor is { } successor && successor != before?.Successor
-            ? JournalJson.Write(new CentreChangeMessage(Telephone: false, Address: false, successor))
-            : null;
+    /// <summary>The message for a closing; null unless the centre closes down now, or gets a new successor.</summary>
+    public static string? JsonForChange(CentreClosing? before, CentreClosing? after)
+    {
+        var closesDown = before is null && after is not null;
+        var newSuccessor = after?.Successor == before?.Successor ? null : after?.Successor;
+        CentreChangeMessage message = new(Telephone: false, Address: false, newSuccessor, closesDown);
+        return closesDown || newSuccessor is not null ? JournalJson.Write(message) : null;
+    }
 }

@@ -194,17 +194,39 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
         return new(expectsPeople, hasSources, isSuccessorOpen);
     }
 
-    /// <summary>Tells the opening hours of new contact details, or hands joint texts to a successor.</summary>
     private async Task Deliver(long version, string message)
     {
         var changed = JournalJson.Read<CentreChangeMessage>(message);
-        if (changed.Successor is not { } successor)
+        if (changed.Telephone || changed.Address)
         {
             ContactChanged contact = new(version, changed.Telephone, changed.Address);
             await GrainFactory.Hours(Id).FollowContact(contact, CancellationToken.None);
-            return;
         }
 
+        if (changed.ClosedDown)
+        {
+            await LeaveComingActivities();
+        }
+
+        if (changed.Successor is { } successor)
+        {
+            await HandOverJointTexts(successor);
+        }
+    }
+
+    private async Task LeaveComingActivities()
+    {
+        var activities = await GrainFactory.CentreQueries.ComingActivities(Id, CancellationToken.None);
+
+        // The centre can be reopened while the message waits, or between two of these calls.
+        foreach (var activity in activities.TakeWhile(_ => Committed.Closing is not null))
+        {
+            await GrainFactory.Activity(activity).FollowClosingDown(Id, CancellationToken.None);
+        }
+    }
+
+    private async Task HandOverJointTexts(OrganisationId successor)
+    {
         foreach (var consultation in await GrainFactory.ConsultationQueries.Unsubmitted(Id, CancellationToken.None))
         {
             await GrainFactory.Consultation(consultation).InheritLead(Id, successor, CancellationToken.None);

@@ -67,6 +67,19 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
         return !coming.IsEmpty;
     }
 
+    public Task<ImmutableArray<ActivityId>> ComingActivities(OrganisationId centre, CancellationToken cancellation) =>
+        readModel.Query(
+            $"""
+            SELECT id FROM activity_row WHERE id IN (
+                SELECT activity FROM activity_label WHERE kind = 'any.party' AND value = {centre.Value}
+                UNION SELECT item FROM mention WHERE organisation = {centre.Value})
+              AND (ends > {clock.GetUtcNow()} OR state IN ('proposed', 'postponed'))
+            ORDER BY id
+            """,
+            row => new ActivityId(row.Text("id")),
+            cancellation
+        );
+
     public Task<ImmutableArray<OrganisationId>> Missing(
         ImmutableArray<OrganisationId> ids,
         CancellationToken cancellation

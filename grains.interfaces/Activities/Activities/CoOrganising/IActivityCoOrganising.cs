@@ -27,6 +27,13 @@ public interface IActivityCoOrganising : IGrainWithStringKey
         CancellationToken cancellation
     );
 
+    /// <summary>
+    /// Takes a centre that has closed down off a coming activity, or closes the sign-up if it is the owner. For that
+    /// centre's grain. Idempotent.
+    /// </summary>
+    [Alias("follow-closing-down")]
+    Task FollowClosingDown(OrganisationId centre, CancellationToken cancellation);
+
     /// <summary>Records that an organisation has read that the owner removed it. Idempotent.</summary>
     [Alias("acknowledge-own-removal")]
     Task<Refusal?> AcknowledgeOwnRemoval(Command command, OrganisationId organisation, CancellationToken cancellation);

@@ -11,6 +11,8 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
 {
     private const string AnyText = "text";
 
+    private bool IsOwnerClosed => checks.ClosedCentreIds.Contains(activity.Owner);
+
     private Caller By => checks.By;
 
     private bool IsOrganiser => activity.CheckIsOrganiser(By) is null;
@@ -51,7 +53,8 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
                 ActivityHaltState.None
             ),
             ActivityAction.AddParticipant => new ParticipantAccess(activity, By).RegisterByNameRefusal is null
-                && activity.CheckSignUpIsOpen(By, now) is null,
+                && activity.CheckSignUpIsOpen(By, now) is null
+                && ClosedOrganisers.CheckTakesParticipants(activity, IsOwnerClosed, now) is null,
             ActivityAction.SendMessage => activity.SendMessageToParticipants(By, AnyText, AnyText, now).Refusal is null,
             ActivityAction.MakeDoorLink => activity.MakeDoorLink(By, AnyText, now).Refusal is null,
             ActivityAction.Report => CanPublishReport(),

@@ -1,3 +1,5 @@
+using NetworkBackend.Journals;
+
 namespace NetworkBackend.Activities;
 
 /// <summary>Invitations to organise an activity, and the choice of its date.</summary>
@@ -28,6 +30,28 @@ internal sealed partial class ActivityGrain : IActivityCoOrganising
             it => OrganiserRemovals.Remove(it, command.By, removal, checks.Venues, Clock.Now()),
             cancellation
         );
+    }
+
+    public async Task FollowClosingDown(OrganisationId centre, CancellationToken cancellation)
+    {
+        // The checks of the system's commands know no closed centres, so the owner is told as of any other leaving.
+        var checks = await LoadOrganiserCommandChecks(Caller.System, [], cancellation);
+        Command command = new(Caller.System, $"{Id}:closed-down:{centre}@{Journal.LastCommit.Version}", "");
+        var outcome = await RecordWithCommandChecks(
+            command,
+            checks,
+            it => ClosedOrganisers.Leave(it, centre, checks.Venues, Clock.Now()),
+            AppendExtras.SkipIfNoEvents,
+            cancellation
+        );
+        if (outcome.Refusal?.Kind == RefusalKind.InProgress)
+        {
+            // An earlier attempt is still running, and may fail.
+            throw StorageException.Contended();
+        }
+
+        // Not awaited: an announcement asks the centre for its name, and the centre is waiting for this call.
+        DispatchOutboxWithBriefWait(outcome, CancellationToken.None).Ignore();
     }
 
     public async Task<Refusal?> AcknowledgeOwnRemoval(

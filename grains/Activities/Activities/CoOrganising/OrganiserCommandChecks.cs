@@ -29,7 +29,7 @@ internal sealed record OrganiserCommandChecks(
         DateTimeOffset now
     )
     {
-        if (decision.Events.Any(it => it is ActivityConfirmed or RegistrationOpened))
+        if (ClosedOrganisers.MustLeaveBefore(activity, decision.Events, now))
         {
             decision = activity.WithdrawClosedOrganisers(decision, ClosedCentreIds);
         }

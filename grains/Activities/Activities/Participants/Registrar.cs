@@ -1,4 +1,5 @@
 using NetworkBackend.Activities.Access;
+using NetworkBackend.Centres;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Activities.Participants;
@@ -207,6 +208,11 @@ internal sealed class Registrar(
         var registrant = CreateRegistrant(command.By, id, participant);
         var requested = registration with { Person = isForOther ? person : null };
         var code = registrants.LinkCodes.InitialCode(id, isForOther ? PrivateLinkKind.Seat : PrivateLinkKind.Own);
+
+        // Closing down closes the sign-up, so the many sign-ups of an open activity need not ask the centre.
+        var isOwnerClosed =
+            activity.State is { IsPublic: true, IsRegistrationOpen: false }
+            && await grains.IsClosed(activity.State.Owner, cancellation);
         var registered = await OptimisticWrite.RetryWhileOutdated(async () =>
         {
             var allRegistrations = (await registrants.Find(activity.Id, person, cancellation)).Remove(id);
@@ -220,7 +226,9 @@ internal sealed class Registrar(
             Statement[] mail = confirmsSeat ? [ParticipantMail.Add(id, ParticipantMail.SignedUp, activity.Now)] : [];
             var outcome = await activity.RecordDecision(
                 AnonymiseCommand(command, participant),
-                it => it.Register(command.By, id, requested, earlier, activity.Now, first, command.IsFromForm),
+                it =>
+                    it.Register(command.By, id, requested, earlier, activity.Now, first, command.IsFromForm)
+                        .WithFallbackRefusal(ClosedOrganisers.CheckTakesParticipants(it, isOwnerClosed, activity.Now)),
                 new AppendExtras(
                     [],
                     [RegistrantRows.InsertStatement(activity.Id, registrant, allRegistrations.Length), .. mail]

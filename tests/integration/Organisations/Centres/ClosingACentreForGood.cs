@@ -116,11 +116,34 @@ public class ClosingACentreForGood(RunningGateway gateway)
         );
 
         // What it has can be changed and left.
-        await editor
-            .Patch(invitedTo, new { organisers = new[] { closed }, welcome = "Anne" }, IfMatch.Any)
-            .IsStatus(200);
+        await editor.Patch(invitedTo, new { welcome = "Anne" }, IfMatch.Any).IsStatus(200);
         await former.Post($"{invitedTo}/organisers/{closed}/leave", null).IsStatus(200);
         await former.Post($"{news}/consents/{closed}", new { answer = "decline" }).IsStatus(200);
+    }
+
+    [Fact]
+    public async Task a_closed_centre_leaves_an_open_activity_tells_its_owner_and_stays_out_after_reopening()
+    {
+        var closed = await gateway.CreateCentre();
+        var owner = await gateway.CreateCentre();
+        var former = await gateway.IssueKeyFor(closed, "editor");
+        var editor = await gateway.IssueKeyFor(owner, "editor");
+        var tomorrow = TestClock.Now.AddDays(1);
+        var course = ExampleItems.Activity(owner, tomorrow, tomorrow.AddHours(1), seats: 5, organisers: [closed]);
+        var path = $"/v1/activities/{(await editor.Post("/v1/activities", course)).Text("id")}";
+        await former.Post($"{path}/organisers/{closed}/accept", null).IsStatus(200);
+        await editor.Post($"{path}/confirm", null, IfMatch.Any).IsStatus(200);
+        await editor.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
+        await former.Get($"{path}/registrations").IsStatus(200);
+
+        await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, IfMatch.Any).IsStatus(200);
+
+        await Waiting.Until(async () => (await former.Get($"{path}/registrations")).Status == 403);
+        var tasks = await editor.Get($"/v1/centres/{owner}/waiting");
+        Assert.Contains(tasks.Items, it => it.GetProperty("type").GetString() == "activity.reshaped");
+        await gateway.Operator.Post($"/v1/centres/{closed}/reopen", null, IfMatch.Any).IsStatus(200);
+        await former.Post($"{path}/organisers/{closed}/accept", null).IsStatus(409);
+        await former.Get($"{path}/registrations").IsProblem(403, "registration.not_organiser");
     }
 
     [Fact]

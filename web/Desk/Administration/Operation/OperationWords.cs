@@ -33,9 +33,12 @@ internal static class OperationWords
             "Check the address, then press ‘Add’ again."];
         public string CloseCentre => words["Legg ned senteret", "Legg ned senteret", "Close down centre"];
         public string ClosingMeans => words[
-            "Senteret blir borte fra alle lister. Det som er publisert, blir stående, og adressen forklarer hvor folk kan gå i stedet. Du kan angre.",
-            "Senteret blir borte frå alle lister. Det som er publisert, blir ståande, og adressa forklarer kvar folk kan gå i staden. Du kan angre.",
-            "The centre will be removed from all listings. Anything it published will remain on the site, and its page will tell people where to go instead. You can undo this."];
+            "Senteret blir borte fra alle lister, og går ut av andres kommende aktiviteter. Det som er publisert, blir stående, og adressen "
+                + "forklarer hvor folk kan gå i stedet. Du kan angre, men da må senteret inviteres til aktivitetene på nytt.",
+            "Senteret blir borte frå alle lister, og går ut av komande aktivitetar hos andre. Det som er publisert, blir ståande, og adressa "
+                + "forklarer kvar folk kan gå i staden. Du kan angre, men då må senteret inviterast til aktivitetane på nytt.",
+            "The centre will be removed from all listings, and from other centres’ upcoming activities. Anything it published will remain "
+                + "on the site, and its page will tell people where to go instead. You can undo this, but it will need new invitations to those activities."];
         public string TakesOver => words["Hvem tar over?", "Kven tek over?", "Which centre is taking over?"];
         public string NoSuccessor => words["Ingen", "Ingen", "None"];
         public string ClosedCentres => words["Nedlagte sentre", "Nedlagde senter", "Closed centres"];
