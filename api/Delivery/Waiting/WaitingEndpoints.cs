@@ -5,6 +5,7 @@ using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Networks;
 using NetworkBackend.Consultations;
+using NetworkBackend.Keys;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Sources;
@@ -15,7 +16,7 @@ namespace NetworkBackend.Api.Waiting;
 
 /// <summary>An open task of a centre.</summary>
 /// <param name="Type">The type of task.</param>
-/// <param name="Title">The title of the update, consultation or activity, or the label of the source.</param>
+/// <param name="Title">The title of the update, consultation or activity, or the label of the source or key.</param>
 /// <param name="Deadline">The deadline; null if there is none.</param>
 /// <param name="Consultation">The consultation; null for the others.</param>
 /// <param name="Activity">The activity; null for the others.</param>
@@ -41,6 +42,10 @@ internal sealed record WaitingResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NetworkRemovalResponse? RemovedFrom { get; private init; }
 
+    /// <summary>The id of the API key to replace. Other tasks lack the field.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public KeyId? KeyId { get; private init; }
+
     public static WaitingResponse From(WaitingTask task) =>
         new(
             task.Type,
@@ -56,6 +61,7 @@ internal sealed record WaitingResponse(
         )
         {
             RemovedFrom = task.Removal is { } removal ? new(removal.Network, removal.Reason) : null,
+            KeyId = task.Key,
         };
 }
 

@@ -111,6 +111,13 @@ internal sealed class AdmissionMiddleware(
         {
             { Permission: not null, NeedsNoKey: false } or { NeedsKey: true } when !http.HasValidCredential() =>
                 GatewayProblems.AuthRequired,
+            { Permission: Caller.RegistrationsScope } when http.Caller().HasKeyOfFormerLeader =>
+                GatewayProblems.OutOfScope with
+                {
+                    Detail =
+                        "The leader who made this key no longer leads the organisation, so it cannot read "
+                        + "registrations. Ask a leader to replace it at the desk.",
+                },
             { } operation when !operation.IsWithinScopesOf(http.Caller()) => GatewayProblems.OutOfScope,
             _ => null,
         };

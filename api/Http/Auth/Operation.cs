@@ -106,6 +106,5 @@ internal sealed record Operation(
     public Operation WithAccess(Access access) => this with { Access = access };
 
     /// <summary>True if the caller's scopes allow it. What the role allows is decided by the grain.</summary>
-    public bool IsWithinScopesOf(Caller caller) =>
-        Permission is null || caller.Scopes.IsDefaultOrEmpty || caller.Scopes.Contains(Permission);
+    public bool IsWithinScopesOf(Caller caller) => Permission is null || caller.HasScope(Permission);
 }

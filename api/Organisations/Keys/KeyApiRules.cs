@@ -23,11 +23,24 @@ internal static class KeyApiRules
             """
         );
 
+    public static ApiRule KeysOfFormerLeaders =>
+        new(
+            [KeyOperations.IssueKey, KeyOperations.RotateKey],
+            """
+            **When a leader's role ends**, the API keys that this leader issued or rotated lose `registrations.read`,
+            and have `needsReplacement: true`. So do the keys that were made with them. Such a key cannot issue keys,
+            rotate other keys, or raise anybody's role (`403 key.former_leader`), and it gains nothing by rotating
+            itself. Its other permissions stay. When another leader or an operator rotates it, the new key has all its
+            scopes again.
+            """
+        );
+
     public static ApiRule RotationRightsAndIdempotency =>
         new(
             [KeyOperations.RotateKey],
             """
-            A personal key can rotate itself, but not the person's other keys.
+            A personal key can rotate itself, but not the person's other keys. A sign-in link cannot be rotated: issue a
+            new one.
 
             The new key shares the old one's idempotency keys, so a write that you repeat with the new key is not carried
             out twice. This does not hold for issuing and rotating keys, or for the registrations of a personal key. A

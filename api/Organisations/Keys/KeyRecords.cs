@@ -53,7 +53,7 @@ internal sealed record KeyBody
 
     /// <summary>
     /// Set it to <c>sign-in-link</c> for a link that signs the person in at the desk: <c>/logg-inn?kode=</c> followed
-    /// by the key. Omit it for an API key.
+    /// by the key. It ends the person's earlier unused link for the same organisation. Omit it for an API key.
     /// </summary>
     [OneOf("sign-in-link")]
     public string? Purpose { get; init; }
@@ -125,6 +125,8 @@ internal sealed record KeyRevocation(bool WithSuccessors, Problem? Problem)
 /// An API key. The field <c>key</c> is returned only by the request that issued it. <c>issuedBy</c> is null for a
 /// machine client or the server itself. An empty <c>scopes</c> means no permissions if <c>limited</c> is true,
 /// otherwise all permissions of the role. <c>label</c> is empty after the key's person was erased.
+/// <c>needsReplacement</c> is true for a valid key whose maker no longer leads the organisation. Such a key lacks
+/// <c>registrations.read</c>, whatever <c>scopes</c> says.
 /// </summary>
 internal sealed record KeyResponse(
     KeyId Id,
@@ -142,7 +144,8 @@ internal sealed record KeyResponse(
     DateTimeOffset? Retires,
     KeyId? Successor,
     KeyPurpose? Purpose,
-    bool Limited
+    bool Limited,
+    bool NeedsReplacement
 ) : ISensitive
 {
     public static KeyResponse From(KeyView view) =>
@@ -162,7 +165,8 @@ internal sealed record KeyResponse(
             Retires: view.Retires,
             Successor: view.Successor,
             Purpose: view.Request.Purpose,
-            Limited: !view.Request.Scopes.IsDefaultOrEmpty
+            Limited: !view.Request.Scopes.IsDefaultOrEmpty,
+            NeedsReplacement: view.IsOfFormerLeader
         );
 
     public override string ToString() => $"KeyResponse {{ Id = {Id} }}";
@@ -170,7 +174,7 @@ internal sealed record KeyResponse(
 
 /// <summary>The permissions of the caller's credential.</summary>
 /// <param name="Id">
-/// The key's id. Null for a token of an external issuer, as are the fields after <c>permissions</c>.
+/// The key's id. Null for a token of an external issuer, as are <c>label</c> and the times.
 /// </param>
 /// <param name="Organisation">
 /// The organisation for which it acts, to be used as <c>owner</c> in requests. Null for an operator.
@@ -182,6 +186,9 @@ internal sealed record KeyResponse(
 /// <param name="Issued">When the key was issued.</param>
 /// <param name="Expires">When the key expires; null for never.</param>
 /// <param name="Retires">When the key stops working after a rotation; null if it was not rotated.</param>
+/// <param name="NeedsReplacement">
+/// True if the leader who made the key no longer leads the organisation. It then lacks <c>registrations.read</c>.
+/// </param>
 internal sealed record CurrentKeyResponse(
     KeyId? Id,
     OrganisationId? Organisation,
@@ -191,7 +198,8 @@ internal sealed record CurrentKeyResponse(
     string? Label,
     DateTimeOffset? Issued,
     DateTimeOffset? Expires,
-    DateTimeOffset? Retires
+    DateTimeOffset? Retires,
+    bool NeedsReplacement
 ) : ISensitive
 {
     public static CurrentKeyResponse Of(Caller caller, KeyView? key, ApiOperations operations) =>
@@ -204,13 +212,14 @@ internal sealed record CurrentKeyResponse(
             [
                 .. operations
                     .GrantablePermissionsFor(caller.Role)
-                    .Where(it => caller.Scopes.IsDefaultOrEmpty || caller.Scopes.Contains(it))
+                    .Where(caller.HasScope)
                     .Select(it => new Permission(it)),
             ],
             Label: key?.Request.Label,
             Issued: key?.Issued,
             Expires: key?.Request.Expires,
-            Retires: key?.Retires
+            Retires: key?.Retires,
+            NeedsReplacement: caller.HasKeyOfFormerLeader
         );
 }
 

@@ -75,6 +75,7 @@ public static class TaskAnchors
         {
             { Mention: { } key } => ForMention(key),
             { Source: { } source } => source.Value,
+            { Key: { } apiKey } => apiKey.Value,
             { Type: WaitingTypes.Answered } => ForMostImportantAnswer(task.Events),
             { Type: WaitingTypes.RingFirst, Activity: not null } => DoubtfulDays,
             _ when TaskKinds.For(task.Type).Page == TaskPage.Restore => ForType(task.Type),

@@ -45,6 +45,9 @@ public enum TaskPage
 
     /// <summary>What to check after a restore.</summary>
     Restore,
+
+    /// <summary>The API keys.</summary>
+    Keys,
 }
 
 /// <summary>Who can complete a task.</summary>

@@ -72,6 +72,7 @@ public static class TaskKinds
         new(WaitingTypes.MissingPosts, TaskGroup.Work, TaskPage.Sources, ClearedBy.Anyone, MailedTo.Staff),
         new(WaitingTypes.OnlyComments, TaskGroup.Work, TaskPage.Sources, ClearedBy.Anyone, MailedTo.Staff),
         new(RestoreTaskTypes.ErasedWords, TaskGroup.Work, TaskPage.Restore, ClearedBy.Person, MailedTo.Staff),
+        new(WaitingTypes.ReplaceKey, TaskGroup.Work, TaskPage.Keys, ClearedBy.Anyone, MailedTo.Centre),
     ];
 
     private static readonly ImmutableDictionary<string, TaskKind> byType = All.ToImmutableDictionary(it => it.Type);

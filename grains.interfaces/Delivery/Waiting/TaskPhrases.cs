@@ -186,6 +186,10 @@ public sealed class TaskPhrases(string language)
             "Noen søker om å bli med i nettverket",
             "Nokon søkjer om å bli med i nettverket",
             "New application to join your network"],
+        WaitingTypes.ReplaceKey => this[
+            "Bytt API-nøkkelen som en tidligere leder har laget",
+            "Byt API-nøkkelen som ein tidlegare leiar har laga",
+            "Replace an API key created by a former leader"],
         WaitingTypes.ServerTrouble => this[
             "Serveren trenger tilsyn. Kontakt den som drifter den",
             "Tenaren treng tilsyn. Kontakt den som driftar han",

@@ -1,6 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Consultations;
+using NetworkBackend.Keys;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Restores;
@@ -44,6 +45,10 @@ public sealed partial record WaitingTask(
     /// <summary>The network, for tasks about memberships.</summary>
     [Id(1)]
     public NetworkId? Network { get; init; }
+
+    /// <summary>The API key, for the task to replace one.</summary>
+    [Id(55)]
+    public KeyId? Key { get; init; }
 
     /// <summary>Which network has removed the item, and why.</summary>
     [Id(2)]
@@ -132,6 +137,7 @@ public sealed partial record WaitingTask(
         ?? Update?.Value
         ?? Offering?.Value
         ?? Network?.Value
+        ?? Key?.Value
         ?? Mention;
 
     /// <summary>Returns the path of its page at the desk.</summary>
@@ -166,6 +172,7 @@ public sealed partial record WaitingTask(
             TaskPage.CentreProfile => "senteret",
             TaskPage.Hours => "apningstider",
             TaskPage.Sources => "kilder",
+            TaskPage.Keys => "programmer",
             TaskPage.Restore => RestoreTaskTypes.Page,
             _ => PathOfItem(),
         };
@@ -368,6 +375,9 @@ public static class WaitingTypes
 
     /// <summary>Add the postcode to a centre's address, because several places have the name of its town.</summary>
     public const string PlaceAmbiguous = "centre.place_ambiguous";
+
+    /// <summary>Replace or revoke an API key that a former leader made. Only leaders get it.</summary>
+    public const string ReplaceKey = "key.needs_replacement";
 
     /// <summary>Contact the operator, because an urgent trouble has lasted two days.</summary>
     public const string ServerTrouble = "server.trouble";

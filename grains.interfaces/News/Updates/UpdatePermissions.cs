@@ -33,17 +33,11 @@ public static class UpdatePermissions
     /// <summary>
     /// True if the caller may learn who takes part in activities, beyond the people whom it registered itself.
     /// </summary>
-    public static bool MayReadRegistrations(this Caller by) => by.HasScope("registrations.read");
+    public static bool MayReadRegistrations(this Caller by) => by.HasScope(Caller.RegistrationsScope);
 
     /// <summary>True if the caller may read the joint texts in which its organisation takes part.</summary>
     public static bool MayReadResponses(this Caller by) => by.HasScope("responses.read");
 
     /// <summary>True if the caller may submit the joint texts that its centre leads.</summary>
     public static bool MaySubmitResponses(this Caller by) => by.HasScope("responses.submit");
-
-    /// <summary>
-    /// The only place that compares scopes, so that all checks agree on what a credential without scopes may do.
-    /// </summary>
-    private static bool HasScope(this Caller by, string permission) =>
-        by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains(permission);
 }

@@ -4,7 +4,10 @@ namespace NetworkBackend.Keys;
 [Alias("key")]
 public interface IKeyGrain : IGrainWithStringKey
 {
-    /// <summary>Issues the key. For operators, and for leaders within their own organisation and role.</summary>
+    /// <summary>
+    /// Issues the key. For operators, and for leaders within their own organisation and role. A sign-in link ends the
+    /// person's earlier unused one, unless either is sent to their sign-in address.
+    /// </summary>
     [Alias("issue")]
     Task<Outcome<KeyView>> Issue(Command command, KeyRequest request, CancellationToken cancellation);
 

@@ -11,10 +11,19 @@ public interface IKeyQueries : IGrainWithStringKey
     Task<Outcome<ImmutableArray<KeyView>>> List(Caller by, string? after, int limit, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns an organisation's valid keys that belong to no person, newest first. Empty except for its leaders.
+    /// Returns an organisation's valid keys that belong to no person or need replacing, newest first. Empty except for
+    /// its leaders.
     /// </summary>
     [Alias("of-programs")]
     Task<ImmutableArray<KeyView>> OfPrograms(Caller by, OrganisationId organisation, CancellationToken cancellation);
+
+    /// <summary>Returns the valid API keys that former leaders made, and that nobody has replaced yet.</summary>
+    [Alias("of-former-leaders")]
+    Task<ImmutableArray<KeyView>> OfFormerLeaders(OrganisationId organisation, CancellationToken cancellation);
+
+    /// <summary>True for an API key, valid or not, whose maker no longer leads its organisation.</summary>
+    [Alias("is-of-former-leader")]
+    Task<bool> IsOfFormerLeader(KeyId key, CancellationToken cancellation);
 
     /// <summary>Returns the caller's own sessions and passkeys for the same organisation, newest first.</summary>
     [Alias("sessions")]

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
 using NetworkBackend.Persons;
@@ -18,7 +19,7 @@ public enum KeyPurpose
 {
     /// <summary>
     /// A link that signs a person in at the desk, once: <c>/logg-inn?kode=</c> followed by the key. It is valid for up
-    /// to 7 days, and has no other permissions.
+    /// to 7 days or until the person gets a newer one, and has no other permissions.
     /// </summary>
     SignInLink,
 
@@ -61,7 +62,18 @@ public sealed partial record KeyRequest(
     /// </summary>
     [Id(1)]
     public int? Generation { get; init; }
+
+    /// <summary>
+    /// Who made an API key, which the server sets at issue. Null for other purposes, and in keys of earlier releases.
+    /// </summary>
+    [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public KeyMaker? Maker { get; init; }
 }
+
+/// <summary>Who has seen the secret of an API key, because they made it or the key with which it was made.</summary>
+/// <param name="Leader">The leader; null for an operator.</param>
+[GenerateSerializer, Immutable, Alias("key-maker")]
+public sealed partial record KeyMaker(PersonId? Leader);
 
 /// <summary>A key without its secret.</summary>
 /// <param name="Id">Its public id.</param>
@@ -86,6 +98,10 @@ public sealed partial record KeyView(
     KeyId? Successor = null
 )
 {
+    /// <summary>True for a valid API key whose maker no longer leads the organisation. Set in lists only.</summary>
+    [Id(0)]
+    public bool IsOfFormerLeader { get; init; }
+
     /// <summary>Omits the secret, so that logs never contain it.</summary>
     public override string ToString() => $"KeyView {{ Id = {Id} }}";
 }

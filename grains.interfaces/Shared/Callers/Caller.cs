@@ -45,6 +45,9 @@ public sealed partial record Caller(
     bool IsOldSession = false
 )
 {
+    /// <summary>The permission to learn who takes part in activities.</summary>
+    public const string RegistrationsScope = "registrations.read";
+
     /// <summary>
     /// The scopes of a credential that has no permissions. An empty list cannot say this: it is stored for keys that
     /// have all permissions of their role.
@@ -69,8 +72,33 @@ public sealed partial record Caller(
     [Id(1)]
     public int? Generation { get; init; }
 
+    /// <summary>For an API key: the leader who made it; null if an operator did, and for other credentials.</summary>
+    [Id(2)]
+    public PersonId? KeyMaker { get; init; }
+
+    /// <summary>
+    /// True if <see cref="KeyMaker"/> no longer leads the organisation. They may have kept a copy of the key, so it
+    /// lacks <see cref="RegistrationsScope"/>, and gives nobody access.
+    /// </summary>
+    [Id(3)]
+    public bool HasKeyOfFormerLeader { get; init; }
+
     /// <summary>True for operators.</summary>
     public bool IsOperator => Role == Role.Operator;
+
+    /// <summary>
+    /// True if the credential allows a permission, as far as the role does. The only place that compares scopes, so
+    /// that all checks agree.
+    /// </summary>
+    public bool HasScope(string permission)
+    {
+        if (HasKeyOfFormerLeader && permission == RegistrationsScope)
+        {
+            return false;
+        }
+
+        return Scopes.IsDefaultOrEmpty || Scopes.Contains(permission);
+    }
 
     /// <summary>True if the caller may read what the organisation may see.</summary>
     public bool MayReadFor(OrganisationId organisation) =>

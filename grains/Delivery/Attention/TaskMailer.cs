@@ -189,8 +189,8 @@ internal sealed partial class TaskMailer(
     }
 
     /// <summary>
-    /// Only leaders are asked to contact the operator, unless none of them has notifications. The public address is no
-    /// fallback then, because it gets nothing while any of the staff has them.
+    /// Other staff get the leaders' tasks only if no leader has notifications. The public address is no fallback
+    /// then, because it gets nothing while any of the staff has them.
     /// </summary>
     private async Task<ImmutableArray<WaitingTask>> KeepTasksForRole(
         TaskSubscriber subscriber,
@@ -198,7 +198,7 @@ internal sealed partial class TaskMailer(
         CancellationToken cancellation
     )
     {
-        var forAllStaff = waiting.RemoveAll(it => it.Type == WaitingTypes.ServerTrouble);
+        var forAllStaff = waiting.RemoveAll(LeadersTasks.Includes);
         if (forAllStaff.Length == waiting.Length)
         {
             return waiting;

@@ -20,9 +20,7 @@ internal sealed class ServerTroubleTasks(IReadModel readModel, TimeProvider cloc
         CancellationToken cancellation
     )
     {
-        // The mailer has neither a person nor a key, and chooses its recipients itself.
-        var isMailer = by is { Person: null, Key: null };
-        if (!isMailer && !by.MayLead(organisation))
+        if (!LeadersTasks.AreListedFor(by, organisation))
         {
             return [];
         }

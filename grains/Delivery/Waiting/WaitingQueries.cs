@@ -40,6 +40,7 @@ internal sealed class WaitingQueries(
             activities.ListFor(staff, centre, cancellation),
             participants.ListFor(by, centre, cancellation),
             RestoreTasks.ListFor(GrainFactory, by, centre, cancellation),
+            KeyTasks.ListFor(GrainFactory, by, centre, cancellation),
             centres.ListFor(staff, centre, cancellation),
             networks.ListFor(staff, centre, cancellation),
             serverTrouble.ListFor(by, centre, cancellation)

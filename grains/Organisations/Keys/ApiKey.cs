@@ -84,6 +84,7 @@ internal sealed record ApiKey
             _ when request.Organisation is null && request.Role != Role.Operator => by.IsOperator
                 ? KeyRefusals.NoOrganisation
                 : KeyRefusals.NotAllowed,
+            _ when by.HasKeyOfFormerLeader => KeyRefusals.OfFormerLeader,
             _ when ExceedsCallersScopes(by, request) => KeyRefusals.BeyondOwnScopes,
             _ when request is { Organisation: not null, Role: Role.Operator } => KeyRefusals.OperatorOfAnOrganisation,
             _ when request.Role == Role.None => KeyRefusals.NoRole,
@@ -126,7 +127,8 @@ internal sealed record ApiKey
             null => KeyRefusals.NotFound,
             _ when by.Key != id && !MayRevoke(by) => KeyRefusals.NotFound,
             { Role: Role.Operator } when !by.IsOperator => KeyRefusals.NotFound,
-            { Purpose: KeyPurpose.Session or KeyPurpose.Passkey } => KeyRefusals.NotFound,
+            { Purpose: not null } => KeyRefusals.NotFound,
+            _ when by.Key != id && by.HasKeyOfFormerLeader => KeyRefusals.OfFormerLeader,
             { Person: { } person } when by.Key != id && by.Person == person => KeyRefusals.NotItself,
             _ when !IsValidAt(now) => KeyRefusals.Ended,
             _ when Successor is not null => KeyRefusals.Rotated,

@@ -27,6 +27,9 @@ internal sealed class KeyGrain(
     TimeProvider clock
 ) : EventSourcedGrain<ApiKey, KeyEvent>(journal), IKeyGrain
 {
+    /// <summary>Kept, because it never changes, and a key of an earlier release has to look it up.</summary>
+    private KeyMaker? _maker;
+
     private KeyId Id => new(IdText);
 
     public Task<Outcome<KeyView>> Issue(Command command, KeyRequest request, CancellationToken cancellation) =>
@@ -89,7 +92,11 @@ internal sealed class KeyGrain(
             return refusal;
         }
 
-        var request = key.Request! with { Label = await KeyLabels.ReadLabel(readModel, Id, cancellation) };
+        var request = key.Request! with
+        {
+            Label = await KeyLabels.ReadLabel(readModel, Id, cancellation),
+            Maker = KeyMakers.ForNewKey(key.Request, command.By, replacesOwnKey: command.By.Key == Id),
+        };
         var issued = await GrainFactory
             .ApiKey(successor)
             .Inherit(command.Step("successor"), request, key.First ?? Id, cancellation);
@@ -272,12 +279,20 @@ internal sealed class KeyGrain(
 
         var access = await LoadPersonAccess(key.Request, cancellation);
         var outcome = key.Authenticate(Id, presented, access?.Role, clock.GetUtcNow());
-        if (outcome.Succeeded)
+        if (!outcome.Succeeded)
         {
-            _ = usage.RecordUse(Id); // in the background; never throws
+            return outcome;
         }
 
-        return outcome.Select(it => it with { Generation = access?.Generation });
+        _ = usage.RecordUse(Id); // in the background; never throws
+        var request = key.Request!;
+        _maker ??= new KeyMaker(await KeyMakers.Find(readModel, Id, request, cancellation));
+        return outcome.Value with
+        {
+            Generation = access?.Generation,
+            KeyMaker = _maker.Leader,
+            HasKeyOfFormerLeader = await KeyMakers.IsFormerLeader(GrainFactory, _maker.Leader, request, cancellation),
+        };
     }
 
     public async Task<Outcome<Caller>> GetHolder(CancellationToken cancellation)
@@ -301,7 +316,7 @@ internal sealed class KeyGrain(
             request.Organisation,
             cancellation
         );
-        request = request with { Generation = generation };
+        request = request with { Generation = generation, Maker = KeyMakers.ForNewKey(request, command.By) };
         var context = await LoadContext(request, cancellation);
         var hash = ApiKey.HashOf(secret);
         var outcome = await Record(
@@ -310,7 +325,27 @@ internal sealed class KeyGrain(
             ExtrasWithLabel(request),
             cancellation
         );
+        if (outcome.Succeeded && await RevokeReplacedLinks(command, request, cancellation) is { } refusal)
+        {
+            return refusal;
+        }
+
         return await ToIssuedKeyView(outcome, secret, command, cancellation);
+    }
+
+    /// <summary>Nobody gets a new link before this is done. After a crash, the next attempt does it.</summary>
+    private async Task<Refusal?> RevokeReplacedLinks(Command command, KeyRequest issued, CancellationToken cancellation)
+    {
+        foreach (var link in await SignInLinks.FindReplaced(readModel, issued, clock.Now(), cancellation))
+        {
+            var revoked = await GrainFactory.ApiKey(link).Revoke(command.Step(link.Value), cancellation);
+            if (!revoked.Succeeded)
+            {
+                return revoked.Refusal;
+            }
+        }
+
+        return null;
     }
 
     private async Task<Outcome<KeyView>> IssueSuccessor(

@@ -14,6 +14,11 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         FROM key_row k LEFT JOIN key_label l ON l.id = k.id LEFT JOIN key_use u ON u.id = k.id
         """;
 
+    /// <summary>An organisation's. The index <c>key_row_api</c> has the same condition.</summary>
+    private const string UnrevokedApiKeys = """
+        k.organisation = @p0 AND k.revoked IS NULL AND k.request NOT LIKE '%"purpose":"%'
+        """;
+
     public async Task<Outcome<ImmutableArray<KeyView>>> List(
         Caller by,
         string? after,
@@ -30,11 +35,8 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             ("k.organisation =", by.IsOperator ? null : by.Organisation!.Value.Value),
             ("k.id >", after)
         );
-        return await readModel.Query(
-            where.ToStatement($"{Select} WHERE {where} ORDER BY k.id LIMIT {where.AddParameter((long)limit)}"),
-            ReadKey,
-            cancellation
-        );
+        var page = where.ToStatement($"{Select} WHERE {where} ORDER BY k.id LIMIT {where.AddParameter((long)limit)}");
+        return await ReadKeysAndCheckMakers(page, cancellation);
     }
 
     public async Task<ImmutableArray<KeyView>> OfPrograms(
@@ -48,13 +50,21 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             return [];
         }
 
-        Statement query = new(
-            $"{Select} WHERE k.organisation = @p0 AND k.person IS NULL AND k.revoked IS NULL ORDER BY k.issued DESC, k.id",
-            [organisation.Value]
-        );
-        var keys = await readModel.Query(query, ReadKey, cancellation);
+        Statement query = new($"{Select} WHERE {UnrevokedApiKeys} ORDER BY k.issued DESC, k.id", [organisation.Value]);
+        var keys = await ReadKeysAndCheckMakers(query, cancellation);
         var now = clock.GetUtcNow();
-        return keys.RemoveAll(it => it.Request.Expires <= now || it.Retires <= now);
+        var valid = keys.Where(it => !HasExpired(it, now));
+        return [.. valid.Where(it => it.Request.Person is null || it.IsOfFormerLeader)];
+    }
+
+    public async Task<ImmutableArray<KeyView>> OfFormerLeaders(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
+    {
+        Statement query = new($"{Select} WHERE {UnrevokedApiKeys} AND k.successor IS NULL", [organisation.Value]);
+        var keys = await ReadKeysAndCheckMakers(query, cancellation);
+        return keys.RemoveAll(it => !it.IsOfFormerLeader);
     }
 
     public async Task<ImmutableArray<KeyView>> Sessions(Caller by, CancellationToken cancellation)
@@ -103,6 +113,17 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             _ => by.Role,
         };
 
+    public async Task<bool> IsOfFormerLeader(KeyId key, CancellationToken cancellation)
+    {
+        if (await Find(key, cancellation) is not { } found)
+        {
+            return false;
+        }
+
+        var maker = await KeyMakers.Find(readModel, key, found.Request, cancellation);
+        return await KeyMakers.IsFormerLeader(GrainFactory, maker, found.Request, cancellation);
+    }
+
     /// <summary>The keys that belong to a person.</summary>
     public static Task<ImmutableArray<KeyView>> KeysOfPerson(
         IReadModel readModel,
@@ -138,6 +159,29 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
 
     public static bool HasExpired(KeyView key, DateTimeOffset now) => key.Request.Expires <= now || key.Retires <= now;
 
+    private async Task<ImmutableArray<KeyView>> ReadKeysAndCheckMakers(Statement query, CancellationToken cancellation)
+    {
+        List<KeyView> keys = [];
+        foreach (var key in await readModel.Query(query, ReadKey, cancellation))
+        {
+            keys.Add(key with { IsOfFormerLeader = await IsValidKeyOfFormerLeader(key, cancellation) });
+        }
+
+        return [.. keys];
+    }
+
+    private async Task<bool> IsValidKeyOfFormerLeader(KeyView key, CancellationToken cancellation)
+    {
+        if (key.Revoked is not null || HasExpired(key, clock.GetUtcNow()))
+        {
+            return false;
+        }
+
+        var maker = await KeyMakers.Find(readModel, key.Id, key.Request, cancellation);
+        return await KeyMakers.IsFormerLeader(GrainFactory, maker, key.Request, cancellation)
+            && !await HasLostAccess(key, cancellation);
+    }
+
     private async Task<bool> HasLostAccess(KeyView key, CancellationToken cancellation) =>
         key.Request.Person is { } person
         && await GrainFactory.Person(person).AccessWith(key.Id, key.Request, cancellation) is { Role: Role.None };
@@ -166,18 +210,21 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             Successor = row.TextOrNull("successor") is { } successor ? new KeyId(successor) : null,
         };
 
-    private async Task<Role> RoleOfKey(KeyId id, CancellationToken cancellation)
+    private async Task<KeyView?> Find(KeyId id, CancellationToken cancellation)
     {
         var keys = await readModel.Query(
             new Statement($"{Select} WHERE k.id = @p0", [id.Value]),
             ReadKey,
             cancellation
         );
-        return keys.SingleOrDefault() switch
+        return keys.SingleOrDefault();
+    }
+
+    private async Task<Role> RoleOfKey(KeyId id, CancellationToken cancellation) =>
+        await Find(id, cancellation) switch
         {
             { Request.Purpose: KeyPurpose.Session } session => session.Request.Role,
             { Revoked: null } key when !HasExpired(key, clock.GetUtcNow()) => key.Request.Role,
             _ => Role.None,
         };
-    }
 }

@@ -16,6 +16,9 @@ internal static class KeyRefusals
     public static Refusal BeyondOwnScopes { get; } = new(
         RefusalKind.Forbidden, "key.beyond_scopes",
         "A key with scopes can only issue keys with a subset of its scopes. Name some of them, or use a key without scopes.");
+    public static Refusal OfFormerLeader { get; } = new(
+        RefusalKind.Forbidden, "key.former_leader",
+        "The leader who made your key no longer leads the organisation, so the key can give nobody access. Ask a leader to replace it.");
     public static Refusal Ended { get; } = new(
         RefusalKind.Conflict, "key.ended", "The key was revoked, has expired or was rotated earlier, so it cannot be rotated now. Issue a new one.");
     public static Refusal Rotated { get; } = new(
@@ -32,7 +35,7 @@ internal static class KeyRefusals
     public static Refusal NoLabel { get; } = new(RefusalKind.Invalid, "key.no_label", "Give the key a label, to distinguish it from others.");
     public static Refusal LinkEnded { get; } = new(
         RefusalKind.Unauthenticated, "auth.link_ended",
-        "The sign-in link was used, has expired after 7 days or was revoked. A leader of the organisation creates a new one at the desk, under Kolleger.");
+        "The sign-in link was used, has expired after 7 days, was revoked, or was replaced by a newer one. A leader of the organisation creates a new one at the desk, under Kolleger.");
     public static Refusal LinkTooLong { get; } = new(
         RefusalKind.Invalid, "key.link_too_long", "A sign-in link expires within 7 days. Leave `expires` out, or give an earlier time.");
     public static Refusal LinkWithScopes { get; } = new(

@@ -196,6 +196,7 @@ internal sealed record Person
         {
             _ when !by.MayLead(organisation) => PersonRefusals.NotTheirLeader,
             false => PersonRefusals.NotFound,
+            _ when by.HasKeyOfFormerLeader && role > RoleFor(organisation) => KeyRefusals.OfFormerLeader,
             _ when !by.IsOperator
                     && role > RoleFor(organisation)
                     && NeedsOperatorToGrantRole(organisation, context.HasOperatorKey) => RoleFor(organisation)

@@ -150,6 +150,12 @@ internal sealed class ActivityCheckIn(
             return false;
         }
 
+        // The link shows names, which the key that made it may no longer read.
+        if (door.Key is { } key && await grains.KeyQueries.IsOfFormerLeader(key, cancellation))
+        {
+            return false;
+        }
+
         if (await FindStaffAccess(door.MakerAsCaller, cancellation) is { } access)
         {
             return door.IsBackedBy(access);

@@ -176,20 +176,6 @@ public class AskingWhatIsStored(RunningGateway gateway)
         Assert.Empty(await Traces(name));
     }
 
-    [Theory, InlineData("leader", 1), InlineData("editor", 0)]
-    public async Task only_the_page_that_removes_a_leader_links_to_the_api_keys(string role, int links)
-    {
-        var centre = await gateway.CreateCentre();
-        var person = (await gateway.Operator.Post("/v1/persons", new { name = "Gudrun" })).Text("id");
-        await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role }).IsStatus(200);
-        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
-
-        await leader.Open($"/desk/{centre}/kolleger/{person}/fjern");
-
-        leader.Shows("Gudrun");
-        Assert.Equal(links, leader.Page.QuerySelectorAll($"main a[href='/desk/{centre}/programmer']").Length);
-    }
-
     [Fact]
     public async Task erasing_a_centres_only_leader_is_refused()
     {

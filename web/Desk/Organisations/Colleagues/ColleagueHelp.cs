@@ -25,6 +25,10 @@ internal static class ColleagueHelp
                     $"Vel **{words.Change}** ved namnet, og så **{words.NewLink}**.",
                     $"Choose **{words.Change}** next to their name, then **{words.NewLink}**."],
                 words[
+                    "Da slutter den forrige lenken å virke. Kollegaen er fortsatt logget inn andre steder.",
+                    "Då sluttar den førre lenka å verke. Kollegaen er framleis logga inn andre stader.",
+                    "Their previous link stops working, but they stay signed in on their other devices."],
+                words[
                     "Er det den siste lederen? Da lager den som driver nettstedet, en ny lenke.",
                     "Er det den siste leiaren? Då lagar den som driv nettstaden, ei ny lenke.",
                     "If your only leader is locked out, ask the site’s operator for a new link."]),

@@ -12,7 +12,8 @@ namespace NetworkBackend.Web.Desk.Colleagues;
 /// <summary>A sign-in link to hand over.</summary>
 /// <param name="RecipientName">The person's name.</param>
 /// <param name="SignInUrl">The complete URL.</param>
-public sealed record SignInLinkModel(string RecipientName, string SignInUrl);
+/// <param name="ReplacesEarlierLink">False for a new colleague, who has had none.</param>
+public sealed record SignInLinkModel(string RecipientName, string SignInUrl, bool ReplacesEarlierLink);
 
 /// <summary>An organisation's staff.</summary>
 /// <param name="Staff">The staff, by name.</param>
@@ -195,15 +196,22 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         CancellationToken cancellation
     )
     {
+        if (!link.Succeeded)
+        {
+            return await ShowColleagues(request.WithError(link.Refusal), cancellation);
+        }
+
+        // The form was sent again after a newer link had ended this one.
+        if (link.Value.Secret is not { } code)
+        {
+            return await ShowColleagues(request.WithError(request.Context.Words.LinkHasEnded), cancellation);
+        }
+
         SignInLinkModel model = new(
             to?.Name ?? request.Context.Words.Unnamed,
-            $"{request.Context.Site.PublicOrigin}{DeskLinks.SignIn}?kode={link.Value?.Secret}"
+            $"{request.Context.Site.PublicOrigin}{DeskLinks.SignIn}?kode={code}",
+            ReplacesEarlierLink: request.PressedButton == ColleagueButtons.NewLink
         );
-        return link.Succeeded
-            ? await renderer.RenderDeskPage<LinkPage>(request.Context, model) with
-            {
-                ClearsUnsavedText = true,
-            }
-            : await ShowColleagues(request.WithError(link.Refusal), cancellation);
+        return await renderer.RenderDeskPage<LinkPage>(request.Context, model) with { ClearsUnsavedText = true };
     }
 }

@@ -7,11 +7,6 @@ internal static class ColleagueWords
 {
     extension(DeskWords words)
     {
-        public string KeysOutlastLeader => words[
-            "Nøkler som lederen har laget til programmer, virker fortsatt. Bytt eller fjern dem som lederen kan ha en kopi av.",
-            "Nøklar som leiaren har laga til program, verkar framleis. Byt eller fjern dei som leiaren kan ha ein kopi av.",
-            "API keys that this leader created for apps will keep working. Replace or revoke any that they may have a copy of."];
-
         public string RegisterAnew => words[
             "Jobber kollegaen også på et annet senter? Legg til kollegaen her likevel.",
             "Jobbar kollegaen òg på eit anna senter? Legg til kollegaen her likevel.",
@@ -45,6 +40,14 @@ internal static class ColleagueWords
             "Lenken kan brukes én gang, og må brukes innen en uke.",
             "Lenka kan brukast éin gong, og må brukast innan ei veke.",
             "The link can be used once and expires after a week."];
+        public string EarlierLinksEnd => words[
+            "Lenker som dere har gitt kollegaen før, virker ikke lenger.",
+            "Lenker som de har gitt kollegaen før, verkar ikkje lenger.",
+            "Any link that you gave this colleague earlier no longer works."];
+        public string LinkHasEnded => words[
+            "Denne lenken virker ikke lenger. Lag en ny hvis kollegaen trenger det.",
+            "Denne lenka verkar ikkje lenger. Lag ei ny dersom kollegaen treng det.",
+            "This link no longer works. Create a new one if your colleague needs it."];
         public string QrCode => words["Koden til lenken", "Koden til lenka", "QR code for the link"];
         public string SendAsText => words["Send som SMS", "Send som SMS", "Send by text"];
         public string SendAsMail => words["Send på e-post", "Send på e-post", "Send by e-mail"];

@@ -48,7 +48,11 @@ internal static class ProgramHelp
                 words[
                     $"{words.StepsForLeakedKey} Sperr også nøkler dere ikke har laget selv.",
                     $"{words.StepsForLeakedKey} Sperr òg nøklar de ikkje har laga sjølve.",
-                    $"{words.StepsForLeakedKey} You should also revoke any keys you do not recognise."]),
+                    $"{words.StepsForLeakedKey} You should also revoke any keys you do not recognise."],
+                words[
+                    "Når en leder slutter, kan ikke nøklene som lederen har laget, lese deltakerlister. Dere får en oppgave om å bytte dem.",
+                    "Når ein leiar sluttar, kan ikkje nøklane som leiaren har laga, lese deltakarlister. De får ei oppgåve om å byte dei.",
+                    "When a leader leaves, the keys they created can no longer see participant lists. You will get a task to replace them."]),
         ];
     }
 }

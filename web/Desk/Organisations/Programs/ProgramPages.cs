@@ -6,7 +6,7 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Programs;
 
 /// <summary>The programs that act for an organisation.</summary>
-/// <param name="ProgramKeys">Its valid keys that belong to no person.</param>
+/// <param name="ProgramKeys">Its valid keys that belong to no person, or that a former leader made.</param>
 /// <param name="FailingWebhooks">Its webhooks that fail.</param>
 public sealed record ProgramsModel(ImmutableArray<KeyView> ProgramKeys, ImmutableArray<FailingWebhook> FailingWebhooks);
 

@@ -112,6 +112,18 @@ internal static class ProgramWords
             "Kan ikke lese deltakerlister.",
             "Kan ikkje lese deltakarlister.",
             "Cannot see participant lists."];
+        public string MadeByFormerLeader => words[
+            "En tidligere leder har laget nøkkelen, og kan ha en kopi.",
+            "Ein tidlegare leiar har laga nøkkelen, og kan ha ein kopi.",
+            "A former leader created this key, and may have a copy."];
+        public string ReplaceOrRevoke => words[
+            "Bytt den, eller sperr den hvis ingen bruker den.",
+            "Byt han, eller sperr han dersom ingen bruker han.",
+            "Replace it, or revoke it if it is no longer used."];
+        public string ReplaceToReadParticipants => words[
+            "Bytt den, og gi programmet den nye. Da kan det lese deltakerlister igjen.",
+            "Byt han, og gi programmet den nye. Då kan det lese deltakarlister igjen.",
+            "Replace it and give the app the new key, so that it can see participant lists again."];
         public string KeyMade => words["Laget", "Laga", "Created"];
         public string NeverUsed => words["aldri brukt", "aldri brukt", "never used"];
         public string KeyIsReplaced => words["Byttet ut.", "Bytt ut.", "Replaced."];

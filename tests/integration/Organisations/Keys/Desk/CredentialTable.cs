@@ -100,6 +100,7 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
             await AddMadeFrom(session);
         }
 
+        await AddLink("mail");
         var mailed = await staff.RequestLink();
         _rows.Add(("mailed link", () => staff.TryOpen(mailed, server())));
         _rows.Add(("address", HasAddress));
@@ -113,15 +114,19 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
         var passkey = await Passkey(session);
         _rows.Add(($"passkey of {session}", async () => await staff.IsSignedIn(await SignInWith(passkey))));
 
+        await AddKeys(session);
+        await AddDoorLink(session);
+        await AddIdentity($"identity of {session}", await CallerOf(session));
+    }
+
+    /// <summary>Only one, because a new link ends the earlier one.</summary>
+    private async Task AddLink(string session)
+    {
         var browser = OpenBrowser(session);
         await browser.Open($"{staff.Home}/kolleger");
         await browser.Press("Ny lenke");
         var link = browser.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!;
         _rows.Add(($"link of {session}", () => staff.TryOpen(link, server())));
-
-        await AddKeys(session);
-        await AddDoorLink(session);
-        await AddIdentity($"identity of {session}", await CallerOf(session));
     }
 
     private async Task AddKeys(string session)
