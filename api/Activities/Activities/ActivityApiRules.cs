@@ -209,10 +209,11 @@ internal static class ActivityApiRules
             [ActivityOperations.RedactActivity, ActivityOperations.ChangeActivity],
             """
             **Earlier texts.** To erase a text, first remove it from the activity with `PATCH`. Then `POST …/redactions`
-            `{ reason }` permanently erases its earlier descriptions, programmes and reasons for changes, the messages that
-            were sent to participants, and earlier versions of its announcement. `PATCH` with `eraseEarlier: true` does both
-            in one request, and works even after the activity was held. Both also erase its earlier pictures, unless they
-            are used elsewhere.
+            `{ reason }` permanently erases its earlier descriptions, places, programmes and reasons for changes, the
+            messages that were sent to participants, and earlier versions of its announcement. `PATCH` with
+            `eraseEarlier: true` does both in one request, and works even after the activity was held. Both also erase
+            its earlier pictures, unless they are used elsewhere. The days of a course that were held at an earlier
+            place then show no place.
             """
         );
 

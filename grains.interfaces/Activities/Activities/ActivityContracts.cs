@@ -201,7 +201,7 @@ public sealed partial record ActivityProfile(
     [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true, Searched = true)] string? Summary,
     [Text(64, ErasedBy.Nothing, Kind = TextKind.Key, Public = true, Searched = true)] string? Series,
     NetworkId? Network,
-    [Text(300, ErasedBy.Nothing, Public = true, Searched = true)] string? Place,
+    [Text(300, ErasedBy.Redaction, Public = true, Searched = true)] string? Place,
     [Text(2000, ErasedBy.Redaction, Kind = TextKind.Url, Public = true)] string? Url,
     FundingStatus Funding,
     ImmutableArray<string> Topics,

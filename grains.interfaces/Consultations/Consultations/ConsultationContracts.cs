@@ -32,8 +32,8 @@ public enum ConsultationState
 /// <param name="Url">An absolute http or https URL.</param>
 [GenerateSerializer, Immutable, Alias("consultation-document")]
 public sealed partial record ConsultationDocument(
-    [Text(300, ErasedBy.Nothing, Public = true, Searched = true)] string Title,
-    [Text(2000, ErasedBy.Nothing, Kind = TextKind.Url, Public = true)] string Url
+    [Text(300, ErasedBy.Change, Public = true, Searched = true)] string Title,
+    [Text(2000, ErasedBy.Change, Kind = TextKind.Url, Public = true)] string Url
 );
 
 /// <summary>

@@ -340,7 +340,7 @@ internal sealed partial record Activity
                 {
                     Facts = changed.Facts,
                     SeatRules = changed.Rules,
-                    Sequence = IsPublic && ChangesTimeOrPlace(changed.Facts) ? Sequence + 1 : Sequence,
+                    Sequence = IsPublic && ChangesTimeOrPlace(changed) ? Sequence + 1 : Sequence,
                     InvitedMembers = OrganiserList.MemberConsentsAfterEdit(changed.Facts.Profile),
                     TimesUnlisted =
                         IsAnnounced && IsListed && changed.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
@@ -483,7 +483,7 @@ internal sealed partial record Activity
                     : FormatChanges,
             },
             ActivityRedacted { Network: { } network } => WithoutRemovalReason(network),
-            ActivityRedacted => this with
+            ActivityRedacted redacted => ErasablePlaces.WithoutEarlierPlaces(this, redacted) with
             {
                 RedactionCount = RedactionCount + 1,
                 NetworkRemovals = [.. NetworkRemovals.Select(it => it with { Reason = null })],
@@ -610,8 +610,8 @@ internal sealed partial record Activity
     private static PoolPlan? PoolPlanWithoutShares(SeatPool? pool) =>
         pool is null ? null : pool.Plan with { Shares = [] };
 
-    private bool ChangesTimeOrPlace(ActivityFacts facts) =>
-        facts.Times != Times || facts.Profile.Place != Facts!.Profile.Place;
+    private bool ChangesTimeOrPlace(ActivityChanged edit) =>
+        edit.Facts.Times != Times || ErasablePlaces.IsMove(this, edit);
 
     private Activity MarkAnnouncedIfEligible(DateTimeOffset at) =>
         IsAnnounced || SkipsAnnouncement || !IsPublic || Schedule.IsPast(at) ? this : this with { IsAnnounced = true };

@@ -41,10 +41,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     public ImmutableArray<string> EditEventTypes { get; } =
     ["activity.proposed", "activity.changed", "activity.seats_planned", "activity.reshaped"];
 
-    /// <summary>
-    /// The place and the times stay in the event log: whether a change moves the activity depends on them, also when
-    /// events are replayed.
-    /// </summary>
+    /// <summary>The state must not depend on these, see <see cref="ErasablePlaces"/>.</summary>
     public EventTexts TextLocations { get; } =
         EventTexts.FromJsonPaths([
             .. NewActivityFields.All.ErasablePaths("facts"),
@@ -149,7 +146,10 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     /// </summary>
     public IEnumerable<ActivityEvent> RepeatedErasureEvents(RepeatedErasure<Activity, ActivityEvent> erased)
     {
-        yield return new ActivityRedacted(erased.ErasedTextHashes, erased.Reason.Body);
+        yield return new ActivityRedacted(erased.ErasedTextHashes, erased.Reason.Body)
+        {
+            DaysAtErasedPlaces = ErasablePlaces.DaysAtEarlierPlaces(erased.CurrentState),
+        };
         if (erased.CurrentState is { Facts: { Profile: { Title: "" } profile } facts } current)
         {
             facts = facts with
@@ -301,6 +301,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             MentionAnswered when applied.Before.Revision != applied.After.Revision => "activity.changed",
             ActivityCounted or ClosingOverruled or ScheduleLost or ScheduleConfirmed => "activity.changed",
             MemberAnswered or ActivityNetworkRemoved => "activity.changed",
+            ActivityRedacted { DaysAtErasedPlaces.IsEmpty: false } => "activity.changed",
             _ when applied.Before.State != applied.After.State => "activity.changed",
             _ => null,
         };

@@ -73,7 +73,12 @@ internal sealed record ActivityProposed(
 ) : ActivityEvent;
 
 /// <summary>The description was changed. The time can change here only until the activity is public.</summary>
-internal sealed record ActivityChanged(ActivityFacts Facts, SeatRules Rules, DateTimeOffset At) : ActivityEvent;
+internal sealed record ActivityChanged(ActivityFacts Facts, SeatRules Rules, DateTimeOffset At) : ActivityEvent
+{
+    /// <summary>True if the place is another. The grain sets it; null in events that hold the place itself.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? HasOtherPlace { get; init; }
+}
 
 internal sealed record OrganisersInvited(ImmutableArray<OrganisationId> Centres) : ActivityEvent;
 
@@ -135,7 +140,9 @@ internal sealed record ActivityConfirmed(DateTimeOffset At) : ActivityEvent
 
 internal sealed record RegistrationOpened(DateTimeOffset At) : ActivityEvent;
 
-/// <summary>Takes back <see cref="RegistrationOpened"/>, while nobody is signed up.</summary>
+/// <summary>
+/// Takes back <see cref="RegistrationOpened"/>, while nobody is signed up or because the owner has closed down.
+/// </summary>
 internal sealed record RegistrationClosed(DateTimeOffset At) : ActivityEvent;
 
 internal sealed record ActivityHeld(DateTimeOffset At) : ActivityEvent
@@ -334,6 +341,10 @@ internal sealed record ActivityRedacted(ImmutableArray<string> Hashes, string Re
     /// <summary>Set if only the reason was erased for which this network removed the activity.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NetworkId? Network { get; init; }
+
+    /// <summary>The starts of the held days that lose their place; null in events of earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<DateTimeOffset>? DaysAtErasedPlaces { get; init; }
 }
 
 /// <summary>The organisers sent a message to the participants.</summary>

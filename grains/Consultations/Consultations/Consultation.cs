@@ -246,6 +246,7 @@ internal sealed partial record Consultation
                 Revision = Revision + 1,
                 Response = Response.With(change),
             },
+            ResponseRedacted { IsOfDocuments: true } => this,
             ResponseRedacted { Part: ResponsePart.Title } => this with
             {
                 Revision = Revision + 1,

@@ -37,10 +37,15 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     public ImmutableArray<string> EditEventTypes { get; } = ["consultation.discovered", "consultation.changed"];
 
     /// <summary>
-    /// The titles of sections. All other texts of a response have hashes of their own, and the description of a hearing
-    /// is its issuer's.
+    /// The documents, and the titles of sections. All other texts of a response have hashes of their own, and the rest
+    /// of a hearing's description is its issuer's.
     /// </summary>
-    public EventTexts TextLocations { get; } = EventTexts.FromJsonPaths("section.title", "reason");
+    public EventTexts TextLocations { get; } =
+        EventTexts.FromJsonPaths([
+            .. ConsultationProfileFields.All.ErasablePaths("profile"),
+            "section.title",
+            "reason",
+        ]);
 
     public int SnapshotFormatVersion => 10;
 
@@ -105,6 +110,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ResponseSubmitted submitted => $"submitted the response to {id} as {submitted.Submission.Hash}",
             SubmissionChanged => $"changed how the response to {id} was sent and received",
             OutcomeRecorded => $"recorded the outcome of the response to {id}",
+            ResponseRedacted { IsOfDocuments: true } => $"erased the earlier links of the consultation {id}",
             ResponseRedacted redacted =>
                 $"erased texts of the response to {id}: {redacted.Part.LowerCaseName()}{(redacted.Number is { } number ? $" {number}" : "")}",
             TextReplaced replaced =>
@@ -133,17 +139,32 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             );
         }
 
-        var titles = erased.ErasedTextHashes.RemoveAll(hash => texts.Any(it => it.Hash == hash));
-        if (!titles.IsEmpty)
+        // The texts of events themselves: titles of sections, and lists of documents.
+        var current = erased.CurrentState;
+        var others = erased.ErasedTextHashes.RemoveAll(hash => texts.Any(it => it.Hash == hash));
+        var hasErasedTitle = erased.History.Any(it => it.Change is SectionWritten { Section.Title: "" });
+        var areDocuments =
+            !hasErasedTitle && (!current.Response.IsBegun || DocumentErasure.HasErasedDocuments(current));
+        if (!others.IsEmpty && !areDocuments)
         {
             yield return new ResponseRedacted(
                 ResponsePart.Section,
                 Number: null,
                 Version: null,
                 Centre: null,
-                titles,
+                others,
                 erased.Reason.Body
             );
+        }
+        else if (!others.IsEmpty)
+        {
+            yield return ResponseRedacted.ForDocuments(others);
+        }
+
+        if (DocumentErasure.HasErasedDocuments(current))
+        {
+            var profile = current.Profile with { Documents = [] };
+            yield return new ConsultationChanged(profile, current.Deadline, current.Rule, current.LeftToOperator);
         }
     }
 
@@ -155,6 +176,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ConsultationDeclined declined => [declined.Centre],
             ConsultationReconsidered reconsidered => [reconsidered.Centre],
             ConsultationRemovalSeen => [after.ResponsibleCentre],
+            ResponseRedacted { IsOfDocuments: true } => after.OrganisationsListingIt,
             PartyLeft => applied.Before.Response.Parties,
             var change when ChangesConsultationRow(change) => after.IsOpEd
                 ? after.OrganisationsListingIt
@@ -418,7 +440,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ConsultationClosed => "consultation.closed",
             ResponseSubmitted => "consultation.submitted",
             SubmissionChanged or OutcomeRecorded => "consultation.submission_changed",
-            ResponseRedacted when applied.After.Response.State == ResponseState.Submitted =>
+            ResponseRedacted { IsOfDocuments: false } when applied.After.Response.State == ResponseState.Submitted =>
                 "consultation.submission_changed",
             _ => null,
         };

@@ -296,7 +296,15 @@ internal sealed record ResponseRedacted(
     OrganisationId? Centre,
     ImmutableArray<string> Hashes,
     string Reason
-) : ConsultationEvent;
+) : ConsultationEvent
+{
+    /// <summary>True for the consultation's earlier lists of documents, which are no part of the response.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOfDocuments { get; init; }
+
+    public static ResponseRedacted ForDocuments(ImmutableArray<string> hashes) =>
+        new(ResponsePart.None, Number: null, Version: null, Centre: null, hashes, Reason: "") { IsOfDocuments = true };
+}
 
 /// <summary>
 /// Somebody chose their own text instead of one that another organisation had saved at the same time.

@@ -60,6 +60,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await RecordEndedCredentials();
         await RecordOfferings();
         await RecordBorrowedHouse();
+        await RecordRemovedLink();
         await RecordRecommendations();
         await RecordTakenConsultation();
         await RecordChangedParties();

@@ -68,7 +68,11 @@ internal sealed partial class ActivityGrain : IActivityErasure
             {
                 ExtraStatements = [.. extras.ExtraStatements, .. loose.Keys.Select(DeleteUnlessQueued), .. pictures],
             };
-            return new(hasNothingToErase ? Decision.AlreadySo : new ActivityRedacted(replaced, reason), extras);
+            ActivityRedacted redacted = new(replaced, reason)
+            {
+                DaysAtErasedPlaces = ErasablePlaces.DaysAtEarlierPlaces(after),
+            };
+            return new(hasNothingToErase ? Decision.AlreadySo : redacted, extras);
         }
     }
 

@@ -6,11 +6,17 @@ internal sealed partial class ActivityGrain : IActivityWebhooks
     public Task ReportRegistrationChanges(CancellationToken cancellation) =>
         registrationWebhooks.CreateDeliveries(Id, Journal, cancellation);
 
-    /// <summary>Every decision passes here, so none can change a seat unreported.</summary>
+    /// <summary>Every decision passes here, so none can change a seat unreported, or a place unmarked.</summary>
     protected override Task<Outcome<Versioned<Activity>>> AppendDecision(
         Command command,
         Func<Activity, Decision<ActivityEvent>> decide,
         AppendExtras extras,
         CancellationToken cancellation
-    ) => base.AppendDecision(command, it => RegistrationChanges.AddToDecision(Id, decide(it)), extras, cancellation);
+    ) =>
+        base.AppendDecision(
+            command,
+            it => RegistrationChanges.AddToDecision(Id, ErasablePlaces.MarkChanges(it, decide(it))),
+            extras,
+            cancellation
+        );
 }

@@ -133,12 +133,9 @@ internal sealed partial record Consultation
             return ChangeDetailsIfStateAllows(by, wantedDetails, now);
         }
 
-        return ChangeDetailsIfStateAllows(by, otherDetails, now)
-            .Then(events =>
-            {
-                var changed = With(events);
-                return changed.ProfileChangedEvent(changed.Profile with { Documents = documents });
-            });
+        // The documents come first, so that no new event holds a link that is being erased.
+        Decision<ConsultationEvent> corrected = ProfileChangedEvent(Profile with { Documents = documents });
+        return corrected.Then(events => With(events).ChangeDetailsIfStateAllows(by, wantedDetails, now));
     }
 
     private Decision<ConsultationEvent> ChangeDetailsIfStateAllows(

@@ -36,13 +36,20 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
             IsNationalCoordinator = await IsNationalCoordinator(command.By, cancellation),
             NamesForbiddenNetwork = await IsForbiddenNetwork(change.Network, command.By, cancellation),
         };
-        var outcome = await RecordAndViewConsultation(
-            command,
-            it => it.ChangeAndResumeSignOff(command.By, basedOn, change, Clock.Now(), context),
-            cancellation
-        );
+        var mayRemoveDocuments = change.Documents is not null && !Committed.IsHiddenFrom(command.By);
+        var outcome = mayRemoveDocuments
+            ? await RecordAndErase(command, Decide, PlanErasure, it => it.Revision, cancellation)
+            : await Record(command, Decide, cancellation);
         await Outbox.DispatchAndWaitBriefly(Deliver, cancellation);
-        return outcome;
+        return await outcome.Then(it => BuildView(it, command.By, cancellation));
+
+        Decision<ConsultationEvent> Decide(Consultation consultation) =>
+            consultation.ChangeAndResumeSignOff(command.By, basedOn, change, Clock.Now(), context);
+
+        Task<ErasurePlan<ConsultationEvent>> PlanErasure(
+            Consultation before,
+            ImmutableArray<ConsultationEvent> events
+        ) => DocumentErasure.Plan(Journal, before, events, cancellation);
     }
 
     public async Task<Outcome<ConsultationView>> Open(Command command, CancellationToken cancellation)

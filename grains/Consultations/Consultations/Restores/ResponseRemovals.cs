@@ -79,6 +79,9 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
         };
     }
 
+    public OrganisationId? OrganisationThatMustRewrite(Consultation state, ImmutableArray<string> hashes, string id) =>
+        DocumentErasure.HasErasedDocuments(state) ? state.ResponsibleCentre : null;
+
     /// <summary>The party that registered the text would otherwise keep its access as the owner.</summary>
     private static Decision<ConsultationEvent> RepeatLeave(Consultation state, OrganisationId party, bool isTakenOff) =>
         state

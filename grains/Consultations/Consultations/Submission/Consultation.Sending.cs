@@ -76,7 +76,7 @@ internal sealed partial record Consultation
     private static bool MakesFixedFileOutdated(ConsultationEvent change) =>
         change
             is ResponseFileDiscarded
-                or ResponseRedacted
+                or ResponseRedacted { IsOfDocuments: false }
                 or ResponseAbandoned
                 or VerdictGiven
                 or PartyLeft

@@ -22,19 +22,16 @@ public class ErasingEveryMarker
     /// </summary>
     private static readonly Dictionary<string, string[]> staying = new()
     {
-        ["places of activities"] = ["ActivityProfile.place"],
         ["towns of offerings"] = ["OfferingPlace.town"],
         ["regions"] = ["CentreProfile.region"],
         ["tags"] = ["ActivityProfile.tags", "OfferingFacts.tags", "UpdateContent.tags"],
         ["series keys"] = ["ActivityProfile.series"],
-        ["descriptions of hearings, names and goals of networks"] =
+        ["titles, issuers, references and questions of hearings, names and goals of networks"] =
         [
             "ConsultationProfile.title",
             "ConsultationProfile.issuer",
             "ConsultationProfile.reference",
             "ConsultationProfile.questions",
-            "ConsultationDocument.title",
-            "ConsultationDocument.url",
             "NetworkProfile.name",
             "NetworkProfile.goals",
         ],

@@ -157,13 +157,14 @@ internal sealed partial class MarkedStory
     {
         ConsultationId id = new("con-mmmmmmmmmmmm");
         var consultation = Grains.Consultation(id);
+        var document = markers.Fill(ConsultationDocumentFields.All, new ConsultationDocument("", ""));
         SectionText Section() => markers.Fill(SectionTextFields.All, new SectionText("", null, null));
         await AssertSucceeded(
             consultation.Create(
                 By(),
                 new(
                     Sagatun,
-                    new("NOU", "Departementet", null, [], []),
+                    new("NOU", "Departementet", null, [document], []),
                     new(clock.Now.AddDays(200), null),
                     PlanRule.Usual
                 ),
@@ -256,6 +257,8 @@ internal sealed partial class MarkedStory
                     .Consultation(id)
                     .ChangeSubmission(By(), null, sent with { Outcome = [], ErasesEarlier = true }, default)
             );
+            var withoutDocuments = ConsultationChange.None with { Documents = [], CorrectsDocuments = true };
+            await AssertSucceeded(Grains.Consultation(id).Change(By(), null, withoutDocuments, default));
             await Redact(ResponsePart.Section, number: 1);
             await Redact(ResponsePart.Section, number: 1, version: 3);
             await Redact(ResponsePart.Comment, number: 1);

@@ -102,9 +102,9 @@ internal static class TextHitWords
                 "Fjern fila, og slett det som stod før.",
                 "Remove the file and erase the earlier versions."],
             { JointTextPart.Kind: TextPartKind.Description } => words[
-                "Dette kan rettes før teksten er sendt, men blir stående i loggen.",
-                "Dette kan rettast før teksten er send, men blir ståande i loggen.",
-                "You can edit this until the text is sent, but it will remain in the log."],
+                "En lenke som du fjerner, blir slettet for godt. Resten kan rettes før teksten er sendt, men blir stående i loggen.",
+                "Ei lenke som du fjernar, blir sletta for godt. Resten kan rettast før teksten er send, men blir ståande i loggen.",
+                "Removing a link erases it permanently. You can edit the rest until the text is sent, but it will remain in the log."],
             { JointTextPart.Erasure: not null } => words[
                 $"Velg «{words.MustSomethingGo}» under «{words.MoreChoices}».",
                 $"Vel «{words.MustSomethingGo}» under «{words.MoreChoices}».",
