@@ -8,7 +8,12 @@ using NetworkBackend.Versions;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>Distinguishes texts that are as an import wrote them from those that somebody has changed since.</summary>
-internal sealed class ImportHistory(IReadModel readModel, IEnumerable<IConcept> concepts, PostMatcher posts)
+internal sealed class ImportHistory(
+    IReadModel readModel,
+    IEnumerable<IConcept> concepts,
+    PostMatcher posts,
+    UpdateLookup lookup
+)
 {
     /// <summary>The beginning of the ids of an import's commands.</summary>
     public const string Prefix = PostHistory.ExportCommands;
@@ -37,6 +42,18 @@ internal sealed class ImportHistory(IReadModel readModel, IEnumerable<IConcept> 
         UpdateId derived,
         CancellationToken cancellation
     ) => posts.CopiesByDerivedId(owner, derived, cancellation);
+
+    /// <summary>True if a path is that of an update whose link to its original, or whole text, is erased.</summary>
+    public async Task<bool> IsLinkErased(string path, CancellationToken cancellation)
+    {
+        if (path.Split('/') is not ["", "nyheter", var name] || !UpdateId.TryFrom(name, out var id))
+        {
+            return false;
+        }
+
+        var update = (await lookup.LoadPostHistory(id, cancellation)).Update;
+        return update.IsLinkErased || update.UnredactedTexts.IsEmpty;
+    }
 
     /// <summary>True if the post came and was removed after a backup that has been restored.</summary>
     public Task<bool> WasRemovedAfterBackup(OriginalPost post, CancellationToken cancellation) =>

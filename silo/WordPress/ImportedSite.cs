@@ -3,6 +3,7 @@ using System.Net;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Sources.Reading.Markup;
@@ -41,6 +42,9 @@ internal sealed record ImportedSite(
             $"{(Uri.TryCreate(item.Url, UriKind.Absolute, out var url) ? url.Host : "")}{(isOld ? "" : BasePath)} {(item.Id == 0 ? item.Url : item.Id)} {more}",
             24
         );
+
+    public PictureId PictureIdOf(WordPressItem upload, OrganisationId owner) =>
+        new($"pic-{UniqueHashOf(upload, owner.Value)}");
 
     /// <summary>A command of the import. Repeating it changes nothing.</summary>
     public Command CommandFor(string step, WordPressItem item, bool isOld = false) =>

@@ -49,6 +49,27 @@ internal sealed class PageImporter(
         return id.Path;
     }
 
+    /// <summary>
+    /// Removes a page that is no longer public. True if this import has done so. A page that somebody has changed here
+    /// stays, because a removal erases it, and the export does not have their text.
+    /// </summary>
+    public async Task<bool> Remove(WordPressItem page, CancellationToken cancellation)
+    {
+        if (await FindImportedId(page, cancellation) is not { } id || PageId.Fixed.Contains(id))
+        {
+            return false;
+        }
+
+        var stored = (await grains.Page(id).Get(cancellation)).Value;
+        if (stored is null || !await history.IsUnchangedSinceImport("page", id.Value, cancellation))
+        {
+            return false;
+        }
+
+        var command = site.CommandFor("remove-page", page) with { Expected = stored.Version };
+        return (await grains.Page(id).Remove(command, cancellation)).Succeeded;
+    }
+
     /// <summary>Returns where an earlier import published a page; null if it is not there.</summary>
     public async Task<string?> FindPublishedPath(WordPressItem page, CancellationToken cancellation) =>
         await FindImportedId(page, cancellation) is { } id && (await grains.Page(id).Get(cancellation)).Succeeded

@@ -64,7 +64,7 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
                 continue;
             }
 
-            PictureId id = new($"pic-{site.UniqueHashOf(picture.Upload, owner.Value)}");
+            var id = site.PictureIdOf(picture.Upload, owner);
             var why =
                 taken.Count == UpdatePicture.Most
                     ? "a post can have 30 pictures here"

@@ -1,6 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Callers;
 using NetworkBackend.Intake;
+using NetworkBackend.Members;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.WordPress;
@@ -61,6 +62,11 @@ internal sealed class PostImporter(
 
         var wrong = await wrongPictures.FindAndRememberForReport(text, updates.FirstOrDefault(), cancellation);
         var isOurs = update is null || update.History.CanBeOverwrittenByExport;
+        if (!isOurs)
+        {
+            await CompareWithEditedUpdate(update!.Id, text, centre, cancellation);
+        }
+
         if (keptUpdate != id && !isOurs)
         {
             skipped.Add(
@@ -138,22 +144,57 @@ internal sealed class PostImporter(
         return PublicPathOf(id);
     }
 
+    /// <summary>Withdraws the update of a post that is no longer public. True if this import has done so.</summary>
+    public async Task<bool> Withdraw(WordPressItem post, CancellationToken cancellation) =>
+        await grains.Update(await FindUpdateId(post, cancellation)).WithdrawPrivatePost(cancellation);
+
     /// <summary>Returns where an earlier import published a post; null if it is not there.</summary>
     public async Task<string?> FindPublishedPath(WordPressItem post, CancellationToken cancellation)
     {
-        var id = await ResolveUpdateId(post, cancellation);
-        if (
-            site.OwnerOf(post) is { } owner
-            && await history.FindCopiesOfPost(owner, id, cancellation) is [.., var update]
-        )
-        {
-            id = update.Id;
-        }
-
+        var id = await FindUpdateId(post, cancellation);
         return (await grains.Update(id).Get(Caller.Public, cancellation)).Succeeded ? PublicPathOf(id) : null;
     }
 
     private static string PublicPathOf(UpdateId id) => $"/nyheter/{id}";
+
+    private async Task<UpdateId> FindUpdateId(WordPressItem post, CancellationToken cancellation)
+    {
+        var id = await ResolveUpdateId(post, cancellation);
+        var copies = site.OwnerOf(post) is { } owner ? await history.FindCopiesOfPost(owner, id, cancellation) : [];
+        return copies.LastOrDefault()?.Id ?? id;
+    }
+
+    /// <summary>
+    /// Gives the post with all its words and pictures, so that it makes no difference which files this import has.
+    /// </summary>
+    private Task CompareWithEditedUpdate(
+        UpdateId update,
+        ImportedText text,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var shown = PostPicture.AllShownInPost(text, uploads);
+        var content = new UpdateContent(
+            [new(text.Language, text.Title, text.CleanedText.MarkdownWithAltTexts(text.Title))],
+            Topics: [],
+            Tags: [],
+            Networks: []
+        ).WithPictures(shown.Select(it => new UpdatePicture(site.PictureIdOf(it.Upload, centre), it.Caption)));
+        return grains.Update(update).CompareWithWordPressExport(content, HasPicturesOf(text), cancellation);
+    }
+
+    /// <summary>False if the export lacks the uploads of the post, as one of posts only can.</summary>
+    private bool HasPicturesOf(ImportedText text)
+    {
+        if (text.Item.FeaturedPictureId is { } featured && uploads.Find(featured) is null)
+        {
+            return false;
+        }
+
+        var hasGallery = text.RenderedText.ShowsAllPictures || !text.RenderedText.PictureIds.IsEmpty;
+        return uploads.All.Count > 0 || (!hasGallery && text.CleanedText.PictureUrls.IsEmpty);
+    }
 
     /// <summary>Brings along what the update lacks of the post, and publishes a draft.</summary>
     private async Task<bool> SyncFromWordPressAndPublish(

@@ -17,11 +17,24 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
     private static readonly string[] ids = ["p", "page_id", "attachment_id"];
 
     private readonly ConcurrentDictionary<long, string> _targets = [];
+    private readonly ConcurrentDictionary<long, bool> _withErasedLink = [];
     private readonly EarlierPaths _earlier = new(site.Export);
 
     /// <summary>Redirects all URLs of a post or page.</summary>
-    public Task RedirectItem(WordPressItem item, string there, CancellationToken cancellation)
+    /// <param name="item">The post or page.</param>
+    /// <param name="there">Its path here.</param>
+    /// <param name="isLinkErased">
+    /// True to store only the URLs with its number. The others may have an erased name.
+    /// </param>
+    /// <param name="cancellation">Stops waiting.</param>
+    public Task RedirectItem(WordPressItem item, string there, bool isLinkErased, CancellationToken cancellation)
     {
+        if (isLinkErased)
+        {
+            _withErasedLink[item.Id] = true;
+            return SaveRedirects(RedirectsTo(there, NumberedAddressesOf(item)), cancellation);
+        }
+
         if (item.Id > 0)
         {
             _targets[item.Id] = there;
@@ -43,9 +56,14 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         {
             var file = uploads.ImportedPathOf(upload);
             var there = _targets.GetValueOrDefault(upload.Id) ?? _targets.GetValueOrDefault(upload.ParentId);
+
+            // The page of an upload is below that of its post.
+            var pages = _withErasedLink.ContainsKey(upload.ParentId)
+                ? NumberedAddressesOf(upload)
+                : OldAddressesOf(upload);
             await SaveRedirects(
                 [
-                    .. RedirectsTo(there ?? file, OldAddressesOf(upload)),
+                    .. RedirectsTo(there ?? file, pages),
                     .. RedirectsTo(
                         file ?? (Uploads.IsPicture(upload) ? there : null),
                         Uploads.ComparablePaths(upload.Upload!)
@@ -83,15 +101,26 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         );
     }
 
-    /// <summary>True if an earlier import redirected the URL of an item to a path.</summary>
-    public async Task<bool> WasRedirectedTo(WordPressItem item, string there, CancellationToken cancellation) =>
-        Uri.TryCreate(item.Url, UriKind.Absolute, out var link)
-        && await grains.PageQueries.MovedTo(
-            LegacyUrlRedirects.NormalisePath(link.AbsolutePath),
-            link.IdnHost,
-            isOnlyOfHost: false,
-            cancellation
-        ) == there;
+    /// <summary>True if an earlier import redirected the URL or the number of an item to a path.</summary>
+    public async Task<bool> WasRedirectedTo(WordPressItem item, string there, CancellationToken cancellation)
+    {
+        if (!Uri.TryCreate(item.Url, UriKind.Absolute, out var link))
+        {
+            return false;
+        }
+
+        // An erasure deletes the URL, and WordPress changes it in the trash.
+        foreach (var address in NumberedAddressesOf(item).Take(1).Prepend(link.AbsolutePath))
+        {
+            var path = LegacyUrlRedirects.NormalisePath(address);
+            if (await grains.PageQueries.MovedTo(path, link.IdnHost, isOnlyOfHost: false, cancellation) == there)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>
     /// Reports texts that an earlier import published, and that somebody has deleted in WordPress since.
@@ -138,9 +167,12 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         there is null ? [] : addresses.Select(it => (site.Host, it, there));
 
     private IEnumerable<string> OldAddressesOf(WordPressItem item) =>
-        ids.Where(_ => item.Id > 0)
-            .Select(it => string.Create(CultureInfo.InvariantCulture, $"{site.BasePath}?{it}={item.Id}"))
+        NumberedAddressesOf(item)
             .Prepend(Uri.TryCreate(item.Url, UriKind.Absolute, out var link) ? link.AbsolutePath : "");
+
+    private IEnumerable<string> NumberedAddressesOf(WordPressItem item) =>
+        ids.Where(_ => item.Id > 0)
+            .Select(it => string.Create(CultureInfo.InvariantCulture, $"{site.BasePath}?{it}={item.Id}"));
 
     private async Task SaveRedirects(
         IEnumerable<(string Host, string From, string To)> addresses,

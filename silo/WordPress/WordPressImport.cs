@@ -149,25 +149,38 @@ internal sealed class WordPressImport(
             WrongPictureCount = _skipped.WrongPictureCount,
         };
 
+        async Task Skip(ImportedText text, string reason, CancellationToken token)
+        {
+            var item = text.Item;
+            var isWithdrawn = item.Type switch
+            {
+                _ when RestrictionOf(text, site) is null => false,
+                "page" => await pages.Remove(item, token),
+                "post" => await posts.Withdraw(item, token),
+                _ => false,
+            };
+            var copy = item.Type switch
+            {
+                "page" => await pages.FindPublishedPath(item, token),
+                "post" => await posts.FindPublishedPath(item, token),
+                _ => null,
+            };
+            if (copy is null)
+            {
+                _skipped.Add(text, isWithdrawn ? $"{reason}, so it is now withdrawn here" : reason);
+            }
+            else
+            {
+                _skipped.AddWronglyPublicText(item.Type, item.Id, text.Title, reason, copy);
+            }
+        }
+
         async Task Take(WordPressItem item, CancellationToken token)
         {
             var text = ImportedText.Of(item, site, blocks);
             if (SkipReason(text, site) is { } reason)
             {
-                var copy = item.Type switch
-                {
-                    "page" => await pages.FindPublishedPath(item, token),
-                    "post" => await posts.FindPublishedPath(item, token),
-                    _ => null,
-                };
-                if (copy is null)
-                {
-                    _skipped.Add(text, reason);
-                }
-                else
-                {
-                    _skipped.AddWronglyPublicText(item.Type, item.Id, text.Title, reason, copy);
-                }
+                await Skip(text, reason, token);
             }
             else if (
                 await (
@@ -178,7 +191,7 @@ internal sealed class WordPressImport(
                 { } there
             )
             {
-                await redirects.RedirectItem(item, there, token);
+                await redirects.RedirectItem(item, there, await history.IsLinkErased(there, token), token);
                 _skipped.AddUnsupportedParts(text, uploads);
                 if (item.Type == "page")
                 {
@@ -226,15 +239,24 @@ internal sealed class WordPressImport(
         text.Item switch
         {
             { Upload: not null } => text.RenderedText.RestrictionReason,
-            { HasPassword: true } => "it has a password",
+            { HasPassword: true } or { Status: not (null or "publish") } => RestrictionOf(text, site),
             { Status: null } => "the file does not say whether it was public",
-            { Status: not "publish" } => $"it was not public ({text.Item.Status})",
             { Type: not ("post" or "page") } => "it is neither a post nor a page",
+            _ when RestrictionOf(text, site) is { } restriction => restriction,
+            _ when site.RestrictionPlugin is { } plugin =>
+                $"{plugin} decided who saw it, and the export does not say who",
+            _ => null,
+        };
+
+    /// <summary>How the export marks this very item as not for everybody; null if it does not.</summary>
+    private static string? RestrictionOf(ImportedText text, ImportedSite site) =>
+        text.Item switch
+        {
+            { HasPassword: true } => "it has a password",
+            { Status: not (null or "publish") } => $"it was not public ({text.Item.Status})",
             { RestrictingField: { } field } => $"not everybody may have seen it ({field})",
             _ when text.Item.Terms.FirstOrDefault(term => site.Export.RestrictedTermSlugs.Contains(term.Slug))
                     is { } term => $"not everybody may have seen what is in '{term.NameHtml}'",
-            _ when site.RestrictionPlugin is { } plugin =>
-                $"{plugin} decided who saw it, and the export does not say who",
             _ => text.RenderedText.RestrictionReason ?? AccessRestrictions.FindRestrictionInText(text.Item.Excerpt),
         };
 }

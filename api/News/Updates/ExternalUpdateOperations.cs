@@ -38,6 +38,7 @@ internal static class ExternalUpdateOperations
         | The same, but it is published and you send `publish: false`. | It stays as it is. You can delete it. | `ignored` |
         | Staff change its tags, topics or networks. | Those that they added stay, and those that they removed stay away. Your corrections still arrive. | `changed` |
         | Staff edit anything else, or withdraw or erase it. | It is `locked`, and no longer follows your website. You can still delete it, and it then stays withdrawn. | `ignored` |
+        | You remove words or a picture that a `locked` update still shows. | It is `withdrawn` until staff have compared the two. | `ignored` |
         | Staff have written the same news here. | Their update stays, also if you delete the post. | `ignored` |
 
         An ignored post returns `200`. A post with a text that was erased is ignored too. Changes under `/v1/updates`
@@ -45,7 +46,9 @@ internal static class ExternalUpdateOperations
         revision does not lock it.
 
         `originalUrl` identifies the post among those that a source or the WordPress import has brought. Relative links
-        in the texts are resolved against it.
+        in the texts are resolved against it. An erasure of earlier texts or pictures also erases it, and it is then not
+        stored again. An `externalId` that is such an address is erased too, unless the update still shows all its words.
+        It still works, but is no longer listed.
 
         With `"publish": false`, your own published post is still corrected at once. If you send it under a new id, the
         draft is `ignored`.

@@ -239,6 +239,37 @@ internal static class UpdateApiRules
             """
         );
 
+    public static ApiRule ErasingTheLinkToTheOriginal =>
+        new(
+            [UpdateOperations.RedactUpdate, UpdateOperations.ReviseUpdate],
+            """
+            A redaction or `eraseEarlier` also erases `imported.link` and `originalUrl`, because a website makes its
+            addresses from titles. Only a new `originalUrl` in the same `PATCH` stays. The owner's other updates with
+            the erased text or photo are then listed in `similarUpdates`, and make the task `update.similar`.
+            """
+        );
+
+    public static ApiRule ReviewingSimilarUpdates =>
+        new(
+            [UpdateOperations.ReviewSimilarUpdates],
+            """
+            An erasure changes no other update, because one of them may be the corrected copy. Read those in
+            `similarUpdates`, which can have the text or photo in any revision, and name each in `erase` or `keep`.
+            The task `update.similar` ends when none is left.
+            """
+        );
+
+    public static ApiRule ComparingWithTheOriginal =>
+        new(
+            [UpdateOperations.ReviseUpdate],
+            """
+            **Hidden updates.** An imported or mirrored update that was edited here is hidden when its original loses
+            words or a photo that it still shows. It is then `withdrawn`, and its owner gets `changedOriginal` and the
+            task `update.original_changed`. A `PATCH` corrects it. With `comparedOriginal`, it also returns at the same
+            address. To keep it away for good, withdraw it.
+            """
+        );
+
     public static ApiRule WithdrawingNotifiesCoPublishers =>
         new(
             [UpdateOperations.WithdrawUpdate],

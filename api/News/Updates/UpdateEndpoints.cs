@@ -34,6 +34,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         group.MapPost("/{id}/withdraw", Withdraw).WithOperation(UpdateOperations.WithdrawUpdate);
         group.MapPost("/{id}/merge", MergeIntoOtherUpdate).WithOperation(UpdateOperations.MergeUpdate);
         group.MapPost("/{id}/redactions", Redact).WithOperation(UpdateOperations.RedactUpdate);
+        group.MapPost("/{id}/similar", ReviewSimilar).WithOperation(UpdateOperations.ReviewSimilarUpdates);
         group.MapPost("/{id}/consents/{centre}", AnswerInvitation).WithOperation(UpdateOperations.AnswerInvitation);
         group.MapDelete("/{id}/consents/{centre}", TakeBackInvitation).WithOperation(UpdateOperations.TakeBackInvitation);
         group.MapPost("/{id}/consents/{centre}/reinvite", ReinviteCoPublisher).WithOperation(UpdateOperations.ReinviteCoPublisher);
@@ -268,6 +269,13 @@ internal sealed class UpdateEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) => ToUpdateResult(await grains.Update(id).RedactRevision(write.Command, write.Body.ToRedaction(), cancellation));
+
+    private static async Task<ApiResult<UpdateResponse>> ReviewSimilar(
+        UpdateId id,
+        Write<SimilarUpdatesRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => ToUpdateResult(await grains.Update(id).ReviewSimilar(write.Command, write.Body.ToReview(), cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> AnswerInvitation(
         UpdateId id,

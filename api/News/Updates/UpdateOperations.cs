@@ -39,6 +39,9 @@ internal static class UpdateOperations
     public static Operation RedactUpdate { get; } = Operation.CreateWrite(
         "redactUpdate", "Permanently removes the texts of a revision of an update.", "updates.publish").WithAccess(editors)
         with { MayBePending = true, MayBeGone = true };
+    public static Operation ReviewSimilarUpdates { get; } = Operation.CreateWrite(
+        "reviewSimilarUpdates", "Erases or keeps the updates that have a text or photo which was erased from this one.", "updates.publish")
+        .WithAccess(editors) with { MayBeGone = true };
     public static Operation AnswerInvitation { get; } = Operation.CreateWrite(
         "answerInvitation", "Accepts or declines an invitation to co-publish an update, or withdraws consent.", "consents.write").WithAccess(editorsOfInvited)
         with { MayBePending = true, MayBeGone = true };

@@ -199,6 +199,9 @@ internal sealed record UpdatePatch : IMergePatch
     [OriginalDate]
     public string? OriginalDate { get; init; }
 
+    /// <summary>The <c>number</c> of <c>changedOriginal</c>, to show a hidden update again with this change.</summary>
+    public int? ComparedOriginal { get; init; }
+
     /// <summary>The kind of material.</summary>
     public MaterialPatch? Material { get; init; }
 
@@ -253,6 +256,7 @@ internal sealed record UpdatePatch : IMergePatch
             OriginalUrl = OriginalUrl,
             OriginalDate = OriginalDateAttribute.Parse(OriginalDate),
             HasNoOriginalDate = OriginalDate is "",
+            ComparedOriginal = ComparedOriginal,
             IsNoMaterial = IsMaterial is false,
             KeepsForWhom = Material is { ForWhom: null },
             ErasesOldFiles = EraseOldFiles is true,

@@ -138,6 +138,14 @@ internal sealed record UpdateResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? OriginalDate { get; init; }
 
+    /// <summary>Its original, while it is hidden until the two are compared. Only for its owner.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ChangedOriginalResponse? ChangedOriginal { get; init; }
+
+    /// <summary>The owner's other updates with a text or photo that was erased from it. Only for its owner.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<UpdateId>? SimilarUpdates { get; init; }
+
     /// <summary>Your id for the post. Only under <c>/v1/external-updates</c>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ExternalId { get; init; }
@@ -204,6 +212,8 @@ internal sealed record UpdateResponse(
             Consultation = view.Announces?.Consultation,
             OriginalUrl = view.Content.OriginalUrl,
             OriginalDate = view.Content.OriginalDate,
+            ChangedOriginal = view.ChangedOriginal is { } original ? ChangedOriginalResponse.From(original) : null,
+            SimilarUpdates = view.SimilarToReview.IsEmpty ? null : view.SimilarToReview,
             Tag = EntityTag.Of(view.Version, view.Full ? Full : null),
         };
 }

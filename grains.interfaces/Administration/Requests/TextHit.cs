@@ -78,9 +78,6 @@ public enum TextHitKind
 
     /// <summary>A coordinator's reason for removing the item from a network.</summary>
     RemovalReason,
-
-    /// <summary>The address that an imported update has on its website. No form changes it.</summary>
-    ImportedAddress,
 }
 
 /// <summary>A text that contains the name, e-mail address or telephone number that was searched for.</summary>

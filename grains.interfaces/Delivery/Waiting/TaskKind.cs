@@ -25,6 +25,9 @@ public enum TaskPage
     /// <summary>The recommendations of a report.</summary>
     Recommendations,
 
+    /// <summary>The updates that have what was erased from another one.</summary>
+    SimilarUpdates,
+
     /// <summary>The participants of an activity.</summary>
     Participants,
 

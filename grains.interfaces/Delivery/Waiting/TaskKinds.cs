@@ -73,6 +73,8 @@ public static class TaskKinds
         new(WaitingTypes.OnlyComments, TaskGroup.Work, TaskPage.Sources, ClearedBy.Anyone, MailedTo.Staff),
         new(RestoreTaskTypes.ErasedWords, TaskGroup.Work, TaskPage.Restore, ClearedBy.Person, MailedTo.Staff),
         new(WaitingTypes.ReplaceKey, TaskGroup.Work, TaskPage.Keys, ClearedBy.Anyone, MailedTo.Centre),
+        new(WaitingTypes.OriginalChanged, TaskGroup.Work, TaskPage.Item, ClearedBy.Anyone, MailedTo.Staff),
+        new(WaitingTypes.SimilarUpdates, TaskGroup.Work, TaskPage.SimilarUpdates, ClearedBy.Anyone, MailedTo.Staff),
     ];
 
     private static readonly ImmutableDictionary<string, TaskKind> byType = All.ToImmutableDictionary(it => it.Type);

@@ -320,6 +320,14 @@ public sealed class TaskPhrases(string language)
             "En importert sak venter. Publiser den, eller slett den",
             "Ei importert sak ventar. Publiser henne, eller slett henne",
             "Publish or delete an imported update"],
+        WaitingTypes.OriginalChanged => this[
+            "En sak er skjult. Sammenlign den med originalen",
+            "Ei sak er skjult. Samanlikn henne med originalen",
+            "Compare a hidden update with its original"],
+        WaitingTypes.SimilarUpdates => this[
+            "Noe dere har slettet, står også i andre saker. Se over dem",
+            "Noko de har sletta, står òg i andre saker. Sjå over dei",
+            "Check other updates that have something you erased"],
         WaitingTypes.Failing => this[
             "Vi får ikke hentet nyheter fra en kilde. Sjekk adressen",
             "Vi får ikkje henta nyheiter frå ei kjelde. Sjekk adressa",

@@ -166,6 +166,7 @@ public sealed partial record WaitingTask(
         TaskKinds.For(Type).Page switch
         {
             TaskPage.Recommendations => $"{PathOfItem()}/anbefalinger",
+            TaskPage.SimilarUpdates => $"{PathOfItem()}/like",
             TaskPage.Participants => $"{PathOfItem()}/folk",
             TaskPage.Mentions => "aktiviteter/andre",
             TaskPage.UnclearItems => "aktiviteter/uklart",
@@ -333,6 +334,12 @@ public static class WaitingTypes
 
     /// <summary>Publish or delete an imported item.</summary>
     public const string HeldItem = "source.item_held";
+
+    /// <summary>Compare a hidden update with its original, which has lost words or a photo.</summary>
+    public const string OriginalChanged = "update.original_changed";
+
+    /// <summary>Erase or keep the updates that have a text or photo which was erased from another one.</summary>
+    public const string SimilarUpdates = "update.similar";
 
     /// <summary>Complete and publish a draft update.</summary>
     public const string Draft = "update.draft";

@@ -103,6 +103,10 @@ public sealed partial record IncomingItem(
     /// <inheritdoc cref="ImportedNews.Photos"/>
     [Id(5)]
     public ImmutableArray<ImportedPhoto>? Photos { get; init; }
+
+    /// <inheritdoc cref="ImportedNews.Reading"/>
+    [Id(6)]
+    public ItemReading Reading { get; init; } = ItemReading.Whole;
 }
 
 /// <summary>What identifies a post on its own website.</summary>

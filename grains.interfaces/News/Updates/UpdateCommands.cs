@@ -178,6 +178,13 @@ public sealed partial record UpdateChange(
     [Id(17)]
     public bool HasNoOriginalDate { get; init; }
 
+    /// <summary>
+    /// The <see cref="ChangedOriginal.Number"/> of the original that staff have compared a hidden update with. It is
+    /// then shown again. With null it stays hidden.
+    /// </summary>
+    [Id(18)]
+    public int? ComparedOriginal { get; init; }
+
     /// <summary>What kind of material the update is after the change.</summary>
     public Material? MaterialFrom(Material? now)
     {

@@ -142,6 +142,18 @@ public sealed partial record UpdateView(
     [Id(62)]
     public bool MayHaveErasedWords { get; init; }
 
+    /// <summary>
+    /// Its original, while it is hidden until staff have compared the two. Only for its owner. Null in lists.
+    /// </summary>
+    [Id(70)]
+    public ChangedOriginal? ChangedOriginal { get; init; }
+
+    /// <summary>
+    /// The owner's other updates that have what was erased from it. Only for its owner. Empty in lists.
+    /// </summary>
+    [Id(71)]
+    public ImmutableArray<UpdateId> SimilarToReview { get; init; } = [];
+
     /// <summary>True until the caller's centre has read of its removal as a co-publisher. False in lists.</summary>
     [Id(61)]
     public bool IsRemovalUnread { get; init; }

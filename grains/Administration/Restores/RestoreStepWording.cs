@@ -81,6 +81,16 @@ internal static class RestoreStepWording
                 "Teke ut av eit nettverk",
                 "Items removed from a network"
             ],
+            "link-erased" => say[
+                "Slettede lenker til originaler",
+                "Sletta lenker til originalar",
+                "Erased links to originals"
+            ],
+            "original-changed" => say[
+                "Saker som er skjult til dere har sett over dem",
+                "Saker som er skjulte til de har sett over dei",
+                "Updates hidden until you have checked them"
+            ],
             "picture-hidden" => say["Bilder som er tatt bort", "Bilete som er tekne bort", "Removed photos"],
             "withdrawn" or "withdrawn-at-source" or "password-set" or "original-removed" or "source-text-erased" => say[
                 "Saker som er trukket tilbake",

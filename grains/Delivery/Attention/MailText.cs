@@ -76,7 +76,7 @@ internal sealed class MailText(
         yield return _phrases.Heading(task);
 
         // An update can be withdrawn because its title names somebody, and an e-mail cannot be erased.
-        var isRemoval = task.Type is WaitingTypes.Withdrawal or WaitingTypes.Erasure;
+        var isRemoval = task.Type is WaitingTypes.Withdrawal or WaitingTypes.Erasure or WaitingTypes.OriginalChanged;
         var title = CollapseWhitespace(task.TitleIn(recipient.Language));
         if (!recipient.IsPublicAddress && !isRemoval && title.Length > 0)
         {

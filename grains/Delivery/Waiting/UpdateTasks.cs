@@ -3,7 +3,8 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Waiting;
 
 /// <summary>An organisation's tasks about its own updates, and about those that it co-publishes.</summary>
-internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminders) : ISingleton
+internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminders, UpdatesToReview toReview)
+    : ISingleton
 {
     private static readonly UpdateFilter any = new(
         Owner: null,
@@ -35,6 +36,7 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
             .. invitations.Select(it => InvitationTask(it, centre)),
             .. ownerNotices.SelectMany(it => it),
             .. notices.SelectMany(it => it),
+            .. await ReviewTasks(centre, cancellation),
         ];
         foreach (var draft in await ReadDraftsToPublish(staff, centre, cancellation))
         {
@@ -43,6 +45,18 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
         }
 
         return tasks;
+    }
+
+    /// <summary>The task after an erasure has no title, because the similar updates may have the erased one.</summary>
+    private async Task<IEnumerable<WaitingTask>> ReviewTasks(OrganisationId centre, CancellationToken cancellation)
+    {
+        var hidden = await toReview.ListHidden(centre, cancellation);
+        var withSimilar = await toReview.ListWithSimilar(centre, cancellation);
+        return
+        [
+            .. hidden.Select(it => new WaitingTask(WaitingTypes.OriginalChanged, it.Title, Update: it.Id)),
+            .. withSimilar.Select(id => new WaitingTask(WaitingTypes.SimilarUpdates, Title: "", Update: id)),
+        ];
     }
 
     private static WaitingTask InvitationTask(UpdateSummary summary, OrganisationId centre)

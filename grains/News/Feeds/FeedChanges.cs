@@ -105,6 +105,7 @@ internal static class FeedChanges
             before.Revision == after.Revision
             && before.Hashes.Picture == after.Hashes.Picture
             && before.Hashes.Attached == after.Hashes.Attached
+            && before.IsLinkErased == after.IsLinkErased
             && before.UnredactedTexts.Length == after.UnredactedTexts.Length
             && before.AcceptedCentres.SequenceEqual(after.AcceptedCentres)
         );

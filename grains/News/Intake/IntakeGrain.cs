@@ -197,6 +197,7 @@ internal sealed partial class IntakeGrain(
                     HasSameText = item.HasSameText,
                     HasLostPicture = item.HasLostPicture,
                     Photos = item.Photos,
+                    Reading = item.Reading,
                 },
                 cancellation
             );

@@ -6,7 +6,7 @@ namespace NetworkBackend.Sources;
 
 /// <summary>An update that follows a source.</summary>
 /// <param name="GuidKeys">The stored keys of the ids that it has had in feeds.</param>
-/// <param name="IsLive">True while it is published, or waits to be.</param>
+/// <param name="IsLive">True while it is published, or waits for staff to publish it or show it again.</param>
 /// <param name="Written">When it was imported or last revised.</param>
 internal sealed record ImportedPost(
     UpdateId Update,
@@ -29,7 +29,9 @@ internal sealed class ImportedPosts(IReadModel readModel) : ISingleton
     {
         var rows = await readModel.Query(
             $"""
-            SELECT u.id AS id, u.state AS state, COALESCE(u.revised, u.created) AS written, k.key AS guid_key
+            SELECT u.id AS id, u.state AS state, COALESCE(u.revised, u.created) AS written, k.key AS guid_key,
+              EXISTS (SELECT 1 FROM update_label l
+                WHERE l.update_id = u.id AND l.kind = {UpdatesToReview.HiddenLabel}) AS hidden
             FROM update_row u
             LEFT JOIN imported_key k ON k.centre = u.owner AND k.update_id = u.id AND k.key LIKE 'guid:%'
             WHERE u.owner = {centre.Value} AND u.imported_from IS NOT NULL AND u.state <> 'merged'
@@ -106,11 +108,39 @@ internal sealed class ImportedPosts(IReadModel readModel) : ISingleton
         return [.. posts.DistinctBy(it => it.Update).OrderBy(it => updates.IndexOf(it.Update))];
     }
 
+    /// <summary>The same items, without the links that were erased from their updates.</summary>
+    public async Task<ImmutableArray<DroppedItem>> WithoutErasedLinks(
+        OrganisationId centre,
+        ImmutableArray<DroppedItem> items,
+        CancellationToken cancellation
+    )
+    {
+        const string Query = $"""
+            SELECT k.key AS key FROM imported_key k
+            JOIN update_label l ON l.update_id = k.update_id AND l.kind = '{OriginalLinks.ErasedLabel}'
+            WHERE k.centre = @p0 AND k.key IN
+            """;
+        string[] keys = [.. items.Select(KeyOf).OfType<string>()];
+        var erased =
+            keys.Length == 0
+                ? []
+                : await readModel.Query(
+                    Statements.WithInList(Query, keys, centre.Value),
+                    row => row.Text("key"),
+                    cancellation
+                );
+        return [.. items.Select(it => erased.Contains(KeyOf(it) ?? "") ? it with { Link = null } : it)];
+
+        static string? KeyOf(DroppedItem item) =>
+            ItemKeys.DigestOfAddress(item.Link) is { } digest ? StoredKeyPrefixes.Address + digest : null;
+    }
+
     private static ImportedPost ReadPost(IRow row) =>
         new(
             new UpdateId(row.Text("id")),
             GuidKeys: [],
-            IsLive: row.ReadEnum<UpdateState>("state") is UpdateState.Draft or UpdateState.Published,
+            IsLive: row.ReadEnum<UpdateState>("state") is UpdateState.Draft or UpdateState.Published
+                || row.Bool("hidden"),
             row.Time("written")
         );
 }

@@ -33,6 +33,13 @@ internal sealed class PostFollowing(
         return completed with { NextPollRecord = record };
     }
 
+    /// <summary>The website still has the links that were erased here, and each poll would list them again.</summary>
+    public async Task<PollRecord> WithoutErasedLinks(OrganisationId centre, PollRecord record) =>
+        record with
+        {
+            Dropped = await posts.WithoutErasedLinks(centre, record.Dropped, CancellationToken.None),
+        };
+
     /// <summary>Those of some updates that are still published or waiting.</summary>
     public async Task<ImmutableArray<UpdateId>> ListLive(
         ImmutableArray<UpdateId> updates,

@@ -82,7 +82,8 @@ internal sealed record SourceDocumentChanges(
             if (!hasSameText || (hasOtherPictures && !currentPictures.IsCopyUnknown))
             {
                 var incoming = ToIncomingItem(source, settings, item, WithFormerKey(key, allKeys), isFirst);
-                changed.Add(incoming with { HasSameText = hasSameText });
+                ItemReading reading = new(item.IsSummary, WasSummary: before.GivesSummaries, IsRepeated: isFirst);
+                changed.Add(incoming with { HasSameText = hasSameText, Reading = reading });
             }
         }
 

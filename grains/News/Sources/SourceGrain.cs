@@ -344,6 +344,7 @@ internal sealed partial class SourceGrain(
             after = after.WithImportResults(outcomes) with { ItemsSeen = before.ItemsSeen + taken, ItemsNew = taken };
         }
 
+        after = await following.WithoutErasedLinks(Committed.Centre, after);
         FailurePoint.TriggerIfSelected("before-poll-recorded");
         if (await RecordWithPollState(after, result, isPushed, taken + revised, version))
         {

@@ -137,7 +137,7 @@ internal sealed partial record Update
     /// True if a change is published without anybody publishing it: at once, or at the scheduled time.
     /// </summary>
     [JsonIgnore]
-    private bool IsPublishedOrScheduled => State == UpdateState.Published || PublishAt is not null;
+    private bool IsPublishedOrScheduled => IsPublishedOrHidden || PublishAt is not null;
 
     /// <summary>True if only members of its networks can read it.</summary>
     [JsonIgnore]
@@ -262,6 +262,13 @@ internal sealed partial record Update
                 FormerOriginHashes = FormerOriginHashesPlus(ImportOrigin?.LinkHash),
             },
             UpdateReinstated reinstated => WithReinstatement(reinstated.At),
+            OriginalChanged changed => With(changed),
+            OriginalLinkErased erased => With(erased),
+            SimilarUpdatesFound found => this with { SimilarToReview = SimilarToReview.AddRange(found.Updates) },
+            SimilarUpdatesReviewed reviewed => this with
+            {
+                SimilarToReview = SimilarToReview.RemoveRange(reviewed.Updates),
+            },
             UpdateDrafted drafted => this with
             {
                 State = UpdateState.Draft,
@@ -326,10 +333,10 @@ internal sealed partial record Update
                 Hashes = Hashes.WithoutRedacted(redacted),
             },
             UpdateMerged merged => this with { PublishAt = null, State = UpdateState.Merged, MergedInto = merged.Into },
-            UpdateWithdrawn withdrawn when State == UpdateState.Withdrawn => this with
+            UpdateWithdrawn withdrawn when State == UpdateState.Withdrawn => WithComparisonAfter(withdrawn) with
             {
-                IsWithdrawnForPassword = false,
-                IsWithdrawnForAbsence = false,
+                IsWithdrawnForPassword = withdrawn.ForPassword is true,
+                IsWithdrawnForAbsence = withdrawn.ForAbsence is true,
                 IsWithdrawnForErasedWords = IsWithdrawnForErasedWords || withdrawn.ForErasedWords is true,
 
                 // Erasing an update gives its withdrawal and its redactions one reason.
@@ -341,7 +348,7 @@ internal sealed partial record Update
                     ),
                 ],
             },
-            UpdateWithdrawn withdrawn => this with
+            UpdateWithdrawn withdrawn => WithComparisonAfter(withdrawn) with
             {
                 PublishAt = null,
                 State = UpdateState.Withdrawn,

@@ -37,7 +37,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public ImmutableArray<string> EditEventTypes { get; } = ["update.drafted", "update.edited", "update.revised"];
 
-    public int SnapshotFormatVersion => 14;
+    public int SnapshotFormatVersion => 16;
 
     public Update With(Update state, UpdateEvent change) => state.With(change);
 
@@ -79,6 +79,14 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             ExternalIdAssigned => $"gave the update {id} the id that it has on another website",
             WriterChanged { Writer: PostWriter.Mirror } => $"let the update {id} follow the mirror of its website",
             WriterChanged => $"let the update {id} follow the WordPress import",
+            OriginalChanged => $"recorded a change of the original of the update {id}",
+            OriginalLinkErased => $"erased the link to the original of the update {id}",
+            SimilarUpdatesFound found =>
+                $"found what was erased from the update {id} in {AuditActorText.JoinWithAnd(found.Updates)}",
+            SimilarUpdatesReviewed reviewed =>
+                $"decided whether to erase {AuditActorText.JoinWithAnd(reviewed.Updates)} with the update {id}",
+            UpdateWithdrawn { ForComparison: true } => $"hid the update {id} until it is compared with its original",
+            UpdateReinstated { AfterComparison: true } => $"compared the update {id} with its original",
             UpdateReinstated => $"reinstated the update {id}, as its source did",
             UpdateWithdrawn { AtSource: true } => $"withdrew the update {id}, as its source did",
             UpdateMerged merged => $"merged the update {id} with the update {merged.Into}",
@@ -230,6 +238,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             (false, true) => "update.published",
             (true, false) when applied.After.State == UpdateState.Merged => "update.merged",
             (true, false) => "update.withdrawn",
+            (true, true) when applied.Change is OriginalLinkErased => "update.revised",
             (true, true) when applied.Before.Revision != applied.After.Revision => "update.revised",
             (true, true)
                 when !applied.Before.Feeds.SetEquals(applied.After.Feeds)

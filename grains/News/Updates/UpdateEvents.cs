@@ -24,6 +24,10 @@ namespace NetworkBackend.Updates;
 [JsonDerivedType(typeof(ExternalIdAssigned), "update.external_id_assigned")]
 [JsonDerivedType(typeof(WriterChanged), "update.writer_changed")]
 [JsonDerivedType(typeof(UpdateReinstated), "update.reinstated")]
+[JsonDerivedType(typeof(OriginalChanged), "update.original_changed")]
+[JsonDerivedType(typeof(OriginalLinkErased), "update.link_erased")]
+[JsonDerivedType(typeof(SimilarUpdatesFound), "update.similar_found")]
+[JsonDerivedType(typeof(SimilarUpdatesReviewed), "update.similar_reviewed")]
 [JsonDerivedType(typeof(UpdateMerged), "update.merged")]
 [JsonDerivedType(typeof(TextsRedacted), "update.redacted")]
 [JsonDerivedType(typeof(DraftDeleted), "update.draft_deleted")]
@@ -79,6 +83,10 @@ internal sealed record ContentHashes(
     public IEnumerable<PictureId> PictureIds() => Pictures().Select(it => it.Id);
 
     public IEnumerable<string> CaptionHashes() => Pictures().Select(it => it.Hash).OfType<string>();
+
+    /// <summary>The hashes of all that is stored beside the event.</summary>
+    public IEnumerable<string> StoredTextHashes() =>
+        Texts.Select(it => it.Hash).Concat(CaptionHashes()).Append(Attached).OfType<string>();
 
     public ContentHashes WithPictures(ImmutableArray<PictureHash> pictures) =>
         this with
@@ -282,6 +290,11 @@ internal sealed record UpdateWithdrawn(string ReasonHash, DateTimeOffset At, boo
 
     /// <summary>True if its source may have sent erased words again, before a restore had repeated the erasure.</summary>
     public bool? ForErasedWords { get; init; }
+
+    /// <summary>
+    /// True if its original has lost something that it shows. Staff undo that when they have compared.
+    /// </summary>
+    public bool? ForComparison { get; init; }
 }
 
 /// <summary>

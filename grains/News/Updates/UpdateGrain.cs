@@ -19,6 +19,9 @@ internal sealed partial class UpdateGrain(
     UpdateFeeds feeds,
     ActiveUpdate active,
     LostItems lost,
+    OriginalWatcher originals,
+    OriginalErasure originalErasure,
+    SimilarUpdates similar,
     TimeProvider clock
 ) : ScheduledGrain<Update, UpdateEvent>(journal, clock), IUpdateGrain, ILoadsOnDemand
 {

@@ -145,6 +145,27 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         return [.. ids.Where((_, index) => found[index].Value?.Owner != owner)];
     }
 
+    /// <summary>Returns, for each of some pictures, its owner's other pictures with the same pixels.</summary>
+    public async Task<ILookup<PictureId, PictureId>> FindPicturesWithSamePixels(
+        IEnumerable<PictureId> pictures,
+        CancellationToken cancellation
+    )
+    {
+        const string Query = """
+            SELECT a.id AS picture, b.id AS same
+            FROM picture a JOIN picture b ON b.owner = a.owner AND b.pixels = a.pixels AND b.id <> a.id WHERE a.id IN
+            """;
+        ImmutableArray<string> ids = [.. pictures.Select(it => it.Value).Distinct()];
+        var pairs = ids.IsEmpty
+            ? []
+            : await readModel.Query(
+                Statements.WithInList(Query, ids),
+                row => (Picture: new PictureId(row.Text("picture")), Same: new PictureId(row.Text("same"))),
+                cancellation
+            );
+        return pairs.ToLookup(it => it.Picture, it => it.Same);
+    }
+
     /// <summary>Looks up the owner's files with these ids, in their order. Missing ones are left out.</summary>
     public async Task<ImmutableArray<AttachedFile>> FindFiles(
         OrganisationId owner,

@@ -60,6 +60,14 @@ internal static class UpdateRefusals
         "`askAgain` takes only organisations that said no to an earlier text. Change the text first.");
     public static Refusal IsWithdrawn { get; } = new(
         RefusalKind.Conflict, "update.is_withdrawn", "A withdrawn update cannot be changed. Write a new one.");
+    public static Refusal AwaitsComparison { get; } = new(
+        RefusalKind.Conflict, "update.awaits_comparison",
+        "The update is hidden, because its original has lost words or a photo. Compare it with `changedOriginal`, and send `comparedOriginal` in a `PATCH`.");
+    public static Refusal OriginalChangedAgain { get; } = new(
+        RefusalKind.Conflict, "update.original_changed",
+        "The original has lost more since you read it. Read `changedOriginal` again, and send its `number` as `comparedOriginal`.");
+    public static Refusal NotSimilar { get; } = new(
+        RefusalKind.Invalid, "update.not_similar", "`erase` takes other updates of the same owner, which are not in `keep`. See `similarUpdates`.");
     public static Refusal IsMerged { get; } = new(
         RefusalKind.Conflict, "update.is_merged", "This imported update was merged into another one. Change the update in `mergedInto` instead.");
     public static Refusal PicturesAmbiguous { get; } = new(

@@ -64,9 +64,36 @@ internal static class UpdateViews
             AwaitsPasswordRemoval = update.AwaitsPasswordRemoval,
             AwaitsRepublication = update.AwaitsRepublication,
             MayHaveErasedWords = isForOwner && update.IsWithdrawnForErasedWords && !update.UnredactedTexts.IsEmpty,
+            ChangedOriginal = isForOwner
+                ? await LoadChangedOriginal(update, content, stream, texts, cancellation)
+                : null,
+            SimilarToReview = isForOwner ? update.SimilarToReview : [],
             Answered = isForOwner ? update.CentresWithUnreadAnswer : [],
             UnreadAnswers = isForOwner ? update.UnreadAnswers : [],
         };
+    }
+
+    private static async Task<ChangedOriginal?> LoadChangedOriginal(
+        Update update,
+        UpdateContent shown,
+        string stream,
+        UpdateTexts texts,
+        CancellationToken cancellation
+    )
+    {
+        if (!update.AwaitsComparison)
+        {
+            return null;
+        }
+
+        var original = await texts.ReadContent(
+            stream,
+            update.OriginalToCompare?.Said ?? Update.None.Hashes,
+            cancellation
+        );
+        var compared = update.OriginalToCompare?.Writer == PostWriter.Source ? PostWords.ContentOf(shown.Texts) : shown;
+        var missing = original.Texts.IsEmpty ? [] : PostWords.ListMissingWords(compared, original);
+        return new(update.ComparisonNumber, original, IsPartial: update.HasErasedAnything, missing);
     }
 
     /// <summary>The invited centres. What they wrote is for the owner and for themselves.</summary>

@@ -165,18 +165,18 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
 
         var report = await Import(Site("private", null), centre);
 
-        Assert.Equal(2, report.WronglyPublicTextCount);
+        Assert.Equal(1, report.WronglyPublicTextCount);
         Assert.Collection(
             report.SkippedItemLines,
             message =>
                 Assert.StartsWith(
-                    "post 1 'Kari fortalte': it was not public (private), but an earlier import published it at /nyheter/upd-",
+                    "post 2 'Ola fortalte': it is not in the export, perhaps because it was deleted, but an earlier import published it at /nyheter/upd-",
                     message,
                     StringComparison.Ordinal
                 ),
             message =>
                 Assert.StartsWith(
-                    "post 2 'Ola fortalte': it is not in the export, perhaps because it was deleted, but an earlier import published it at /nyheter/upd-",
+                    "post 1 'Kari fortalte': it was not public (private), so it is now withdrawn here",
                     message,
                     StringComparison.Ordinal
                 )

@@ -54,6 +54,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await RecordOpenDoors();
         await RecordDeletedDraft();
         await RecordMirroredPost();
+        await RecordChangedOriginal();
         await RecordPostsThatLeaveWordPress();
         await RecordErasedTexts();
         await RecordErasureAfterRemovingAPublisher();

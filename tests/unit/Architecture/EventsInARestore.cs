@@ -22,7 +22,7 @@ public class EventsInARestore
         person: sign_ins_ended signed_out_everywhere
         source: stopped removed
         update: edited revised consent_given invitation_taken_back scheduled unscheduled withdrawn
-        update: draft_deleted network_removed
+        update: draft_deleted network_removed link_erased
         webhook: rotated disabled removed
         """;
 
@@ -78,7 +78,7 @@ public class EventsInARestore
         source: registered changed moved resumed failing silent healthy posts_listed posts_kept
         sync: begun finished
         update: drafted centres_invited answers_read published schedule_missed external_id_assigned reinstated
-        update: merged draft_restored writer_changed
+        update: merged draft_restored writer_changed original_changed similar_found similar_reviewed
         webhook: registered changed enabled
         """;
 

@@ -3,6 +3,10 @@ using NetworkBackend.Pictures;
 namespace NetworkBackend.Updates;
 
 /// <summary>The permanent erasure of an update's texts and pictures.</summary>
+/// <remarks>
+/// An erasure of texts also erases the link to the update's original. The owner's other updates with the same text or
+/// photo become a task, until <see cref="ReviewSimilar"/> decides about them.
+/// </remarks>
 [Alias("update-erasure")]
 public interface IUpdateErasure : IGrainWithStringKey
 {
@@ -35,4 +39,27 @@ public interface IUpdateErasure : IGrainWithStringKey
     /// </summary>
     [Alias("erase"), ResponseTimeout("00:00:30")]
     Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the owner's other updates that have a text or photo which an erasure would cover, newest first. None for
+    /// callers who may not erase.
+    /// </summary>
+    [Alias("list-similar-before-erasure")]
+    Task<ImmutableArray<SimilarUpdate>> ListSimilarBeforeErasure(
+        Caller by,
+        PlannedErasure erasure,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Returns those that erasures have found, and that are still undecided. For the owner's staff.</summary>
+    [Alias("list-similar-to-review")]
+    Task<ImmutableArray<SimilarUpdate>> ListSimilarToReview(Caller by, CancellationToken cancellation);
+
+    /// <summary>Erases or keeps similar updates. A repeated command completes an interrupted one.</summary>
+    [Alias("review-similar"), ResponseTimeout("00:00:30")]
+    Task<Outcome<UpdateView>> ReviewSimilar(
+        Command command,
+        SimilarUpdatesReview review,
+        CancellationToken cancellation
+    );
 }

@@ -6,7 +6,8 @@ public interface IUpdateMirroring : IGrainWithStringKey
 {
     /// <summary>
     /// Creates or revises an update from an external source. Edits by the centre are never overwritten, and a withdrawn
-    /// or merged update is never restored. Only the centre's import grain calls it. Idempotent.
+    /// or merged update is never restored. An edited update is hidden if the item has lost words that it still has.
+    /// Only the centre's import grain calls it. Idempotent.
     /// </summary>
     [Alias("import")]
     Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation);
@@ -44,6 +45,24 @@ public interface IUpdateMirroring : IGrainWithStringKey
         UpdateChange change,
         CancellationToken cancellation
     );
+
+    /// <summary>
+    /// Hides an update that no longer follows its WordPress post, if that has lost words or a photo which still show
+    /// here. Only the import calls it. Idempotent.
+    /// </summary>
+    /// <param name="post">The post's text and pictures.</param>
+    /// <param name="knowsPictures">False if the export does not tell which pictures the post has.</param>
+    /// <param name="cancellation">Stops waiting.</param>
+    [Alias("compare-with-word-press-export")]
+    Task CompareWithWordPressExport(UpdateContent post, bool knowsPictures, CancellationToken cancellation);
+
+    /// <summary>
+    /// Withdraws an update whose post an export marks as not public, unless staff wrote it here. Only the import calls
+    /// it. Idempotent.
+    /// </summary>
+    /// <returns>True if this call has withdrawn it.</returns>
+    [Alias("withdraw-private-post")]
+    Task<bool> WithdrawPrivatePost(CancellationToken cancellation);
 
     /// <summary>
     /// Gives an existing update a mirror's id, instead of any earlier one, unless its texts are erased. A new update

@@ -49,6 +49,10 @@ public sealed partial record ImportedNews(
     /// </summary>
     [Id(4)]
     public ImmutableArray<ImportedPhoto>? Photos { get; init; }
+
+    /// <summary>How its text was read.</summary>
+    [Id(5)]
+    public ItemReading Reading { get; init; } = ItemReading.Whole;
 }
 
 /// <summary>The copy of a photo in an external source.</summary>

@@ -186,10 +186,6 @@ internal static class UpdateHits
             _ when source is not null => (TextHitKind.Announcement, source),
             { MergedInto: { } original } => (TextHitKind.MergedUpdate, original.Value),
             { State: UpdateState.Withdrawn or UpdateState.Deleted } => (TextHitKind.RemovedUpdate, update.Id.Value),
-            { Imported.Link: { } link } when search.Term.OccursIn(link) => (
-                TextHitKind.ImportedAddress,
-                update.Id.Value
-            ),
             { State: UpdateState.Published } => (TextHitKind.Update, update.Id.Value),
             _ => (TextHitKind.Draft, update.Id.Value),
         };

@@ -52,6 +52,19 @@ internal sealed record PostComparison(
     /// <param name="original">The post as the API gave it; null if it was not read.</param>
     public PostChange Decide(WordPressPost? original)
     {
+        var change = ChooseChange(original);
+        var isWholePost = original is not null && change.Photos is not null;
+        var isSavedSinceImport = Listed?.Modified > Imported?.Written;
+        ItemReading reading = new(
+            IsSummary: IsSummary && !isWholePost,
+            WasSummary: Known is { IsSummary: true, Photos: null },
+            IsRepeated: !HasChangedInFeed && Known.Stamp is null && !isSavedSinceImport
+        );
+        return change.Item is null ? change : change with { Item = change.Item with { Reading = reading } };
+    }
+
+    private PostChange ChooseChange(WordPressPost? original)
+    {
         if (original is null)
         {
             return FromFeedAlone();

@@ -102,7 +102,7 @@ internal sealed partial record Update
     private Refusal? CheckAnswer(InvitationAnswer answer, CentreConsent? before, int? read)
     {
         // A mirrored post can return, and must not bring back the name of a centre that has said no meanwhile.
-        var leavesBeforeReturn = IsWithdrawnAtSource && answer.Answer != ConsentAnswer.Accept;
+        var leavesBeforeReturn = (IsWithdrawnAtSource || AwaitsComparison) && answer.Answer != ConsentAnswer.Accept;
         return (before?.Consent, answer.Answer) switch
         {
             _ when answer.Centre == Owner => UpdateRefusals.OwnerStands,

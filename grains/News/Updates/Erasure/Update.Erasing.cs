@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
 using NetworkBackend.Pictures;
@@ -7,6 +8,11 @@ namespace NetworkBackend.Updates;
 /// <summary>The erasure of what an update no longer says or shows.</summary>
 internal sealed partial record Update
 {
+    /// <summary>Changes with everything that the plan of an erasure or a comparison is made from.</summary>
+    [JsonIgnore]
+    public (int, UpdateState, int, int, int) PlanningBasis =>
+        (WriteCount, State, Redactions.Length, ErasedDraftHashes.Length, Originals.Length);
+
     /// <summary>Those who are asked to remove their copies after an erasure.</summary>
     /// <param name="erasedBy">Null for the owner.</param>
     public IEnumerable<OrganisationId> PublishersToNotify(OrganisationId? erasedBy)

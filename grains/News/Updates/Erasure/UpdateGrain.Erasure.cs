@@ -28,7 +28,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
         Command command,
         int? revision,
         CancellationToken cancellation
-    ) => EraseEarlier(command, (_, _) => Decision.AlreadySo, [], revision, cancellation);
+    ) => EraseEarlier(command, correction: null, revision, cancellation);
 
     public async Task<bool> ForgetPicture(PictureId picture, CancellationToken cancellation)
     {
@@ -39,7 +39,8 @@ internal sealed partial class UpdateGrain : IUpdateErasure
         async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
         {
             var reason = StoredTextFactory.FromBody("Et bilde er slettet.");
-            var writings = (await history.ListWritings(cancellation)).Select(it => it.Said);
+            var ownWritings = await history.ListWritings(cancellation);
+            var writings = ownWritings.Select(it => it.Said).Concat(before.Originals.Select(it => it.Said));
             var isNews = await lookup.WasPictureDeletedByStaff(picture, cancellation);
             var published = isNews ? await history.ListPublishedContents(cancellation) : [];
             var redaction = before.RedactionEventForDeletedPicture(
@@ -118,32 +119,42 @@ internal sealed partial class UpdateGrain : IUpdateErasure
                     : [],
             ]
         );
-        var outcome = await RecordAndView(
+        var viewer = await LoadViewer(command.By, cancellation);
+        var recorded = await RecordAndErase(
             command,
-            (it, viewer) => it.Redact(viewer, redaction, context, reason.Hash, Clock.Now()),
-            extras,
-            cancellation
+            it => it.Redact(viewer, redaction, context, reason.Hash, Clock.Now()),
+            Plan,
+            it => it.PlanningBasis,
+            cancellation,
+            contended: UpdateRefusals.WrittenMeanwhile
         );
+        var outcome = await ToViewOutcome(command, recorded, cancellation);
         var wasEdited = Committed.WriteCount != context.SearchedWritingCount;
         return new(outcome, IsOutdated: wasEdited || outcome.Refusal == UpdateRefusals.WrittenMeanwhile);
+
+        Task<ErasurePlan<UpdateEvent>> Plan(Update update, ImmutableArray<UpdateEvent> events)
+        {
+            ErasurePlan<UpdateEvent> plan = new(Decision.AlreadySo, extras);
+            PendingErasure erasure = new(Id, update, update.With(events), reason.Hash);
+            var isOfCopy = update.State == UpdateState.Merged || WithdrawalReasons.IsAutomatic(redaction.Reason);
+            var isRequested = !command.IsExpiry && !isOfCopy;
+            return events.IsEmpty
+                ? Task.FromResult(plan)
+                : WithFollowUp(plan, erasure, [.. events.OfType<TextsRedacted>()], isRequested, cancellation);
+        }
     }
 
+    /// <param name="correction">The change that is saved with the erasure; null for none.</param>
+    /// <param name="number">The only revision to erase; null for all.</param>
     private async Task<Outcome<UpdateView>> EraseEarlier(
         Command command,
-        Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
-        ImmutableArray<StoredText> texts,
-        int? revision,
+        RevisionDecision? correction,
+        int? number,
         CancellationToken cancellation
     )
     {
         var viewer = await LoadViewer(command.By, cancellation);
-        var outcome = await RecordAndErase(
-            command,
-            it => decide(it, viewer).Then(_ => it.CheckCanEraseRevision(viewer, revision)),
-            Plan,
-            it => (it.WriteCount, it.State, it.Redactions.Length),
-            cancellation
-        );
+        var outcome = await RecordAndErase(command, Decide, Plan, it => it.PlanningBasis, cancellation);
         if (outcome.Succeeded)
         {
             await EraseMergedCopies();
@@ -151,15 +162,38 @@ internal sealed partial class UpdateGrain : IUpdateErasure
 
         return await ToViewOutcome(command, outcome, cancellation);
 
+        Decision<UpdateEvent> Decide(Update update)
+        {
+            var corrected = correction?.Decide(update, viewer, Clock.Now()) ?? Decision.AlreadySo;
+            return corrected.Then(_ => update.CheckCanEraseRevision(viewer, number));
+        }
+
         async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
         {
             var reason = StoredTextFactory.FromBody(ErasedTexts.AfterCorrection);
-            var redactions = await RedactionsOfEarlierContent(before.With(events), revision, reason.Hash, cancellation);
+            var texts = correction?.Content.TextsToStore ?? [];
+            var corrected = before.With(events);
+            var redactions = await RedactionsOfEarlierContent(corrected, number, reason.Hash, cancellation);
             var published = await history.ListPublishedContents(cancellation);
-            return new(
-                redactions.Select(it => before.MarkAsNewsIfShared(it, published)).ToImmutableArray<UpdateEvent>(),
+            ImmutableArray<UpdateEvent> marked = [.. redactions.Select(it => before.MarkAsNewsIfShared(it, published))];
+            ErasurePlan<UpdateEvent> plan = new(
+                marked,
                 new AppendExtras([.. texts, reason], [.. redactions.SelectMany(ErasureStatementsFor)])
             );
+
+            // A mirror may ask for an erasure with every post, also if there is nothing to erase.
+            var isFromWebsite = correction?.MirrorOrImportRevision is not null;
+            if (isFromWebsite && redactions.All(it => it.Languages.IsEmpty && it.Pictures is null))
+            {
+                return plan;
+            }
+
+            PendingErasure erasure = new(Id, before, corrected.With(marked), reason.Hash)
+            {
+                NewTexts = texts,
+                IsFromWebsite = isFromWebsite,
+            };
+            return await WithFollowUp(plan, erasure, redactions, isRequested: true, cancellation);
         }
     }
 

@@ -76,9 +76,15 @@ internal static class UpdateLabels
         update.State switch
         {
             UpdateState.Unknown => [],
-            UpdateState.Deleted => [.. LabelsForStaff(update)],
-            _ => [.. LabelsForStaff(update), .. LabelsForPublic(update)],
+            UpdateState.Deleted => [.. LabelsForStaff(update), .. LabelsForErasures(update)],
+            _ => [.. LabelsForStaff(update), .. LabelsForErasures(update), .. LabelsForPublic(update)],
         };
+
+    private static IEnumerable<(string Kind, string Value)> LabelsForErasures(Update update)
+    {
+        var toReview = UpdatesToReview.LabelsOf(update);
+        return update.IsLinkErased ? toReview.Append((OriginalLinks.ErasedLabel, "")) : toReview;
+    }
 
     /// <summary>The centres whose staff have the update in their list.</summary>
     private static IEnumerable<(string Kind, string Value)> LabelsForStaff(Update update) =>

@@ -43,7 +43,7 @@ internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExte
             $"""
             SELECT c.body AS external_id, e.id AS id, u.state AS state, e.locked AS locked
             FROM external_update e JOIN update_row u ON u.id = e.id
-              JOIN content c ON c.stream = 'update/u:' || e.id AND c.hash = e.id_hash AND NOT c.redacted
+              JOIN content c ON c.stream = 'update/u:' || e.id AND c.hash = e.id_hash AND c.body <> ''
             WHERE e.owner = {owner.Value} AND e.id > {after ?? ""} ORDER BY e.id LIMIT {(long)limit}
             """,
             SummaryOf,

@@ -17,8 +17,12 @@ internal sealed record ExternalIdAssigned(string IdHash) : UpdateEvent
 /// <param name="MediaHashes">The hashes of the URLs of the films and sound that an earlier writer added.</param>
 internal sealed record WriterChanged(PostWriter Writer, ImmutableArray<string> MediaHashes) : UpdateEvent;
 
-/// <summary>The program undid its own withdrawal.</summary>
-internal sealed record UpdateReinstated(DateTimeOffset At) : UpdateEvent;
+/// <summary>The program or source undid its own withdrawal.</summary>
+internal sealed record UpdateReinstated(DateTimeOffset At) : UpdateEvent
+{
+    /// <summary>True if staff did so, after they had compared the update with its original.</summary>
+    public bool? AfterComparison { get; init; }
+}
 
 /// <summary>What a mirrored update remembers, so that its program need not.</summary>
 /// <param name="IdHash">The hash of the text with its external id.</param>

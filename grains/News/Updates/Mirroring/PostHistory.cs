@@ -67,6 +67,19 @@ internal sealed record PostHistory
     /// <summary>The derived ids of all external ids that it was given after its creation.</summary>
     public ImmutableHashSet<UpdateId> LaterExternalIdAliases { get; private init; } = [];
 
+    /// <summary>What each writer has last read on the website, whether the update took it or not.</summary>
+    public ImmutableArray<OriginalVersion> LatestOriginals { get; private init; } = [];
+
+    /// <summary>True if it came from a website, and corrections there no longer arrive.</summary>
+    public bool HasStoppedFollowing =>
+        TextWrittenBy switch
+        {
+            PostWriter.Staff => false,
+            PostWriter.Mirror => Update.IsLockedAgainstMirroring,
+            PostWriter.Export => IsEditedByStaff || HasErasures,
+            _ => IsEditedByStaff,
+        };
+
     /// <summary>True if it has been published, or is scheduled.</summary>
     public bool IsPublishedOrScheduled => Update.Published is not null || Update.PublishAt is not null;
 
@@ -114,6 +127,7 @@ internal sealed record PostHistory
         current.WriteCount != Update.WriteCount
         || current.State != Update.State
         || current.Redactions.Length != Update.Redactions.Length
+        || current.IsLinkErased != Update.IsLinkErased
         || current.IsLockedAgainstMirroring != Update.IsLockedAgainstMirroring;
 
     /// <summary>The lead picture goes with the text, so the new writer replaces or removes it.</summary>
@@ -139,10 +153,12 @@ internal sealed record PostHistory
     private PostHistory With(UpdateEvent change, PostWriter by) =>
         change switch
         {
-            UpdateDrafted drafted => WithWrittenContent(drafted.Said, by) with { TextWrittenBy = by },
+            UpdateDrafted drafted => (this with { TextWrittenBy = by }).WithWrittenContent(drafted.Said, by),
             UpdateEdited edited => WithWrittenContent(edited.Said, by),
             UpdateRevised revised => WithWrittenContent(revised.Said, by),
             WriterChanged changed => With(changed),
+            OriginalChanged changed => this with { LatestOriginals = OriginalVersion.After(LatestOriginals, changed) },
+            OriginalLinkErased erased => WithAttachmentsReplaced(erased.Attached),
             ExternalIdAssigned { Alias: { } alias } => this with
             {
                 LaterExternalIdAliases = LaterExternalIdAliases.Add(alias),
@@ -158,6 +174,7 @@ internal sealed record PostHistory
         var after = PostLabelOrAttachment.AllOf(contentHashes);
         var added = after.Except(before).Select(it => KeyValuePair.Create(it, by));
         var history = this with { WriterByPart = WriterByPart.SetItems(added) };
+        history = history.WithTakenOriginal(contentHashes, by);
         return by switch
         {
             PostWriter.Staff => history with
@@ -173,5 +190,29 @@ internal sealed record PostHistory
             },
             _ => history,
         };
+    }
+
+    private PostHistory WithTakenOriginal(ContentHashes contentHashes, PostWriter by)
+    {
+        // A source also changes the pictures of a text that staff have edited.
+        var keepsText = by == PostWriter.Source && contentHashes.Texts.SequenceEqual(Update.Hashes.Texts);
+        if (by == PostWriter.Staff || by != TextWrittenBy || keepsText)
+        {
+            return this;
+        }
+
+        var ownPictures = contentHashes
+            .Pictures()
+            .RemoveAll(it => WriterByPart.GetValueOrDefault(new(PostLabelOrAttachment.Picture, it.Id.Value)) != by);
+        return this with { LatestOriginals = [new(by, contentHashes.WithPictures(ownPictures), IsSummary: null)] };
+    }
+
+    /// <summary>The byline is stored with the link, and outlives it.</summary>
+    private PostHistory WithAttachmentsReplaced(string? attached)
+    {
+        var originals = LatestOriginals.Select(it =>
+            it.Said.Attached == Update.Hashes.Attached ? it with { Said = it.Said with { Attached = attached } } : it
+        );
+        return this with { LatestOriginals = [.. originals] };
     }
 }

@@ -33,9 +33,13 @@ internal sealed partial record Update
     [JsonIgnore]
     private bool AwaitsItsOriginal => AwaitsPasswordRemoval || AwaitsRepublication;
 
+    /// <summary>True if it is withdrawn only until its website or its staff show it again.</summary>
+    [JsonIgnore]
+    private bool MayReturn => AwaitsItsOriginal || AwaitsComparison;
+
     /// <summary>True if no import can bring it back.</summary>
     [JsonIgnore]
-    private bool HasEnded => State == UpdateState.Merged || (State == UpdateState.Withdrawn && !AwaitsItsOriginal);
+    private bool HasEnded => State == UpdateState.Merged || (State == UpdateState.Withdrawn && !MayReturn);
 
     /// <inheritdoc cref="IUpdateMirroring.TakesImportedPictures"/>
     public bool TakesImportedPictures() =>
@@ -60,9 +64,7 @@ internal sealed partial record Update
             return news.IsProtected ? Decision.AlreadySo : CreateFromSource(news, from, hashes, now);
         }
 
-        var followsSource =
-            ImportOrigin is not null && (from.Source == ImportOrigin.Source || news.InPlaceOf == ImportOrigin.Source);
-        if (!followsSource || HasEnded || UnredactedTexts.IsEmpty)
+        if (!Follows(news) || HasEnded || UnredactedTexts.IsEmpty)
         {
             return Decision.AlreadySo;
         }
@@ -72,17 +74,26 @@ internal sealed partial record Update
             return WithdrawForPassword(StoredTextFactory.FromBody(WithdrawalReasons.Password).Hash, now);
         }
 
-        Decision<UpdateEvent> reinstatement = AwaitsItsOriginal ? new UpdateReinstated(now) : Decision.AlreadySo;
-        return reinstatement.Then(events => With(events).ReviseFromSource(news, from, hashes, hasErasedPicture, now));
+        var origin = IsLinkErased ? new ImportedFrom(from.Source, LinkHash: null, from.Said) : from;
+        return ReturnWithOriginal(now)
+            .Then(events => With(events).ReviseFromSource(news, origin, hashes, hasErasedPicture, now));
     }
 
+    /// <summary>
+    /// True if an item may have a text that the update does not take, because staff have edited its own.
+    /// </summary>
+    public bool MustBeComparedWith(ImportedNews news) =>
+        Follows(news)
+        && news is { IsProtected: false, HasSameText: false }
+        && !Hashes.Texts.SequenceEqual([ImportOrigin!.Said]);
+
     public Decision<UpdateEvent> WithdrawForPassword(string reasonHash, DateTimeOffset now) =>
-        State is UpdateState.Draft or UpdateState.Published
+        State is UpdateState.Draft or UpdateState.Published || AwaitsComparison
             ? new UpdateWithdrawn(reasonHash, now, AtSource: true) { ForPassword = true }
             : Decision.AlreadySo;
 
     public Decision<UpdateEvent> WithdrawForAbsence(string reasonHash, DateTimeOffset now) =>
-        ImportOrigin is not null && State is UpdateState.Draft or UpdateState.Published
+        ImportOrigin is not null && (State is UpdateState.Draft or UpdateState.Published || AwaitsComparison)
             ? new UpdateWithdrawn(reasonHash, now, AtSource: true) { ForAbsence = true }
             : Decision.AlreadySo;
 
@@ -115,6 +126,20 @@ internal sealed partial record Update
             _ when !isOfTheCentre => UpdateRefusals.NoTwin,
             _ => new UpdateMerged(into, now),
         };
+
+    private bool Follows(ImportedNews news) =>
+        ImportOrigin is not null && (news.Source == ImportOrigin.Source || news.InPlaceOf == ImportOrigin.Source);
+
+    /// <summary>An update that was hidden when its original left still has to be compared.</summary>
+    private Decision<UpdateEvent> ReturnWithOriginal(DateTimeOffset now)
+    {
+        if (!AwaitsItsOriginal)
+        {
+            return Decision.AlreadySo;
+        }
+
+        return IsHiddenForComparison ? CreateHidingEvent(now) : new UpdateReinstated(now);
+    }
 
     private static Decision<UpdateEvent> CreateFromSource(
         ImportedNews news,
@@ -168,7 +193,7 @@ internal sealed partial record Update
     }
 
     private UpdateEvent CreateSourceEdit(ContentHashes content, ImportedFrom? origin, DateTimeOffset now) =>
-        State == UpdateState.Published
+        IsPublishedOrHidden
             ? new UpdateRevised(Revision + 1, content, now, AtSource: true, origin)
             : new UpdateEdited(content, AtSource: true, origin);
 

@@ -28,8 +28,7 @@ internal sealed partial record Update
     public bool IsWithdrawnAtSource => State == UpdateState.Withdrawn && !IsLockedAgainstMirroring;
 
     [JsonIgnore]
-    public bool IsPermanentlyWithdrawn =>
-        State == UpdateState.Withdrawn && IsLockedAgainstMirroring && !AwaitsItsOriginal;
+    public bool IsPermanentlyWithdrawn => State == UpdateState.Withdrawn && IsLockedAgainstMirroring && !MayReturn;
 
     /// <summary>The refusal does not depend on any update, so that others cannot try out an owner's ids.</summary>
     public static Refusal? CheckCanMirror(Caller by, OrganisationId owner)
@@ -93,7 +92,7 @@ internal sealed partial record Update
             Media = content.Media,
             Material = content.Material,
             IsNoMaterial = content.Material is null,
-            OriginalUrl = content.OriginalUrl ?? "",
+            OriginalUrl = IsLinkErased ? null : content.OriginalUrl ?? "",
             OriginalDate = date,
             HasNoOriginalDate = date is null,
             Kind = post.Kind,
@@ -148,9 +147,15 @@ internal sealed partial record Update
         State switch
         {
             _ when CheckCanMirror(by) is { } refusal => refusal,
-            UpdateState.Withdrawn or UpdateState.Deleted => Decision.AlreadySo,
+            UpdateState.Withdrawn or UpdateState.Deleted when !AwaitsComparison => Decision.AlreadySo,
             _ => new UpdateWithdrawn(reasonHash, now, AtSource: true),
         };
+
+    /// <summary>No later export undoes this, because it may be an older file.</summary>
+    public Decision<UpdateEvent> WithdrawPrivatePost(PostHistory history, string reasonHash, DateTimeOffset now) =>
+        history.TextWrittenBy != PostWriter.Staff && MayShowText
+            ? new UpdateWithdrawn(reasonHash, now, AtSource: true)
+            : Decision.AlreadySo;
 
     public Decision<UpdateEvent> MergeCopy(UpdateViewer viewer, UpdateId into, DateTimeOffset now) =>
         State switch
@@ -193,6 +198,7 @@ internal sealed partial record Update
             Withdrawn = null,
             IsWithdrawnForPassword = false,
             IsWithdrawnForAbsence = false,
+            IsHiddenForComparison = false,
             ReasonHash = null,
             EnteredFeedsAt = at,
         };

@@ -22,13 +22,13 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
             command,
             it => it.Import(news, from, hashes, Clock.Now(), hasErasedPicture: !erased.IsEmpty),
             Plan,
-            it => (it.WriteCount, it.State, it.Redactions.Length),
+            it => it.PlanningBasis,
             cancellation
         );
         return await ToViewOutcome(command, outcome, cancellation);
 
         // Stores only the texts that the update takes. Any other could never be erased.
-        Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
+        async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
         {
             var after = before.With(events);
             string?[] taken =
@@ -39,10 +39,16 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
                 .. after.UnredactedTexts.Select(it => it.Hash),
                 .. after.Hashes.CaptionHashes(),
             ];
-            StoredText?[] offered = [.. storedTexts, link, passwordReason];
+            StoredText?[] offered = [.. storedTexts, link, passwordReason, Update.ComparisonReason];
             var texts = offered.OfType<StoredText>().Where(it => taken.Contains(it.Hash));
-            var extras = AppendExtras.SkipIfNoEvents with { Texts = [.. texts] };
-            return Task.FromResult(new ErasurePlan<UpdateEvent>(Decision.AlreadySo, extras));
+            if (!before.MustBeComparedWith(news))
+            {
+                return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents with { Texts = [.. texts] });
+            }
+
+            var postHistory = await lookup.LoadPostHistory(Id, cancellation);
+            var plan = await originals.PlanComparison(postHistory, after, OriginalOf(news), cancellation);
+            return plan with { Extras = plan.Extras with { Texts = [.. texts, .. plan.Extras.Texts] } };
         }
     }
 
@@ -110,6 +116,26 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         return (await TryReviseFromPost(command, change, history, PostWriter.Export, cancellation)).Outcome;
     }
 
+    public Task CompareWithWordPressExport(UpdateContent post, bool knowsPictures, CancellationToken cancellation) =>
+        CompareWithOriginal(new ReadOriginal(PostWriter.Export, post) { KnowsPictures = knowsPictures }, cancellation);
+
+    public async Task<bool> WithdrawPrivatePost(CancellationToken cancellation)
+    {
+        await Journal.WaitForCommitsInFlight(cancellation);
+        var postHistory = await lookup.LoadPostHistory(Id, cancellation);
+        var reason = StoredTextFactory.FromBody(WithdrawalReasons.AtSource);
+        var outcome = await Record(
+            CommandOfOwner("withdraw-private"),
+            it => it.WithdrawPrivatePost(postHistory, reason.Hash, Clock.Now()),
+            AppendExtras.SkipIfNoEvents with
+            {
+                Texts = [reason],
+            },
+            cancellation
+        );
+        return outcome.Position > 0;
+    }
+
     public async Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
@@ -120,7 +146,9 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
             return;
         }
 
-        var identity = StoredTextFactory.ToSalted(externalId);
+        // The address would come back as the id. The alias still leads to the update.
+        var isErasedAddress = history.Update.IsLinkErased && OriginalLinks.IsAddress(externalId, links: []);
+        var identity = StoredTextFactory.ToSalted(isErasedAddress ? "" : externalId);
         var extras = AppendExtras.SkipIfNoEvents with { Texts = [identity] };
         Command command = new(by, $"{Id}:assign:{Guid.CreateVersion7()}", Fingerprint: "");
         var outcome = await Record(
@@ -215,6 +243,39 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         return new ExternalUpdate(view, durable.State.IsLockedAgainstMirroring, Result: null);
     }
 
+    /// <summary>
+    /// The command of an editor without a person, because a restore does not repeat the server's own.
+    /// </summary>
+    private Command CommandOfOwner(string operation) =>
+        new(Committed.SystemEditor, $"{Id}:{operation}:{Guid.CreateVersion7()}", Fingerprint: "");
+
+    private static ReadOriginal OriginalOf(ImportedNews news)
+    {
+        // Words that have become a caption are still on the website.
+        var photos = (news.Photos ?? []).Select(it => new UpdatePicture(it.Id, it.Caption));
+        var reading = news.InPlaceOf is null ? news.Reading : news.Reading with { IsRepeated = true };
+        return new(PostWriter.Source, PostWords.ContentOf([news.Text]).WithPictures(photos)) { Reading = reading };
+    }
+
+    private async Task CompareWithOriginal(ReadOriginal original, CancellationToken cancellation)
+    {
+        await RecordAndErase(
+            CommandOfOwner("compare"),
+            _ => Decision.AlreadySo,
+            Plan,
+            it => it.PlanningBasis,
+            cancellation
+        );
+
+        async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
+        {
+            var postHistory = await lookup.LoadPostHistory(Id, cancellation);
+            return postHistory.HasStoppedFollowing
+                ? await originals.PlanComparison(postHistory, before, original, cancellation)
+                : new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
+        }
+    }
+
     /// <summary>A caption that is unchanged, or not known to the source, keeps its hash.</summary>
     private async Task<(ContentHashes Hashes, ImmutableArray<StoredText> Texts)> HashImportedContent(
         ImportedNews news,
@@ -256,13 +317,17 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
             return refusal;
         }
 
-        var created = await CreateDraft(
-            command,
-            post.Draft,
-            source: null,
-            cancellation,
-            StoredTextFactory.ToSalted(post.ExternalId)
-        );
+        var draft = post.Draft;
+        var externalId = post.ExternalId;
+        var isLinkErased = await WasLinkErasedBeforeRestore(cancellation);
+        if (isLinkErased)
+        {
+            externalId = OriginalLinks.IsAddress(externalId, [draft.Content.OriginalUrl ?? ""]) ? "" : externalId;
+            draft = draft with { Content = draft.Content with { OriginalUrl = null } };
+        }
+
+        var identity = StoredTextFactory.ToSalted(externalId);
+        var created = await CreateDraft(command, draft, source: null, cancellation, identity);
         return created.Refusal == UpdateRefusals.Exists
             ? null
             : created.Select(it => new ExternalUpdate(it, IsLocked: false, MirrorResult.Created));
@@ -276,6 +341,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         CancellationToken cancellation
     )
     {
+        await RepeatLinkErasureLostInRestore(cancellation);
         var version = Journal.LastCommit.Version;
         var history = await lookup.LoadPostHistory(Id, cancellation);
         var before = history.Update;
@@ -287,7 +353,12 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
             || isHeldBack
         )
         {
-            // Nothing is recorded, because even the request's fingerprint would be a digest of erased content.
+            // The request is not recorded, because even its fingerprint would be a digest of erased content.
+            ReadOriginal original = new(PostWriter.Mirror, post.Draft.Content)
+            {
+                KnowsPictures = post.Conflicting is null,
+            };
+            await CompareWithOriginal(original, cancellation);
             var current = await GetMirroredPost(command.By, cancellation);
             return current.Select(it => it with { Result = MirrorResult.Ignored });
         }

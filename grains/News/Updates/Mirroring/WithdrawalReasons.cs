@@ -7,6 +7,8 @@ internal static class WithdrawalReasons
 
     public const string Password = "Saken har fått passord på nettstedet som den kom fra.";
 
+    public const string Comparison = "Saken er skjult mens den blir sett over.";
+
     public const string Comment = "Dette var en kommentar fra en leser, og ikke en nyhet.";
 
     public const string OfCopy = "Den samme saken fra nettstedet er trukket tilbake eller slettet her.";

@@ -26,7 +26,7 @@ internal sealed partial record Update
             return Decision.AlreadySo;
         }
 
-        var mayReturn = (IsWithdrawnAtSource || AwaitsItsOriginal) && Published is not null;
+        var mayReturn = (IsWithdrawnAtSource || MayReturn) && Published is not null;
         if ((State != UpdateState.Published && !mayReturn) || !Hashes.Networks.Contains(removed.Network))
         {
             return NetworkRefusals.NoSuchItem;

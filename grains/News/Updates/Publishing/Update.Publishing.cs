@@ -14,6 +14,7 @@ internal sealed partial record Update
         {
             ({ } refusal, _) => refusal,
             (_, UpdateState.Published) => Decision.AlreadySo,
+            _ when AwaitsComparison => UpdateRefusals.AwaitsComparison,
             (_, UpdateState.Withdrawn) => UpdateRefusals.IsWithdrawn,
             (_, UpdateState.Merged) => UpdateRefusals.IsMerged,
             _ when UnredactedTexts.IsEmpty => UpdateRefusals.NoText,
@@ -110,8 +111,13 @@ internal sealed partial record Update
         }
 
         // Staff who withdraw it themselves keep it from returning, whatever their reason.
-        var isRepeated = reasonHash == ReasonHash && !IsWithdrawnForPassword && !IsWithdrawnForAbsence;
-        return isRepeated ? Decision.AlreadySo : new UpdateWithdrawn(reasonHash, Withdrawn!.Value);
+        var isTemporary = IsWithdrawnForPassword || IsWithdrawnForAbsence || IsHiddenForComparison;
+        if (reasonHash == ReasonHash && !isTemporary)
+        {
+            return Decision.AlreadySo;
+        }
+
+        return new UpdateWithdrawn(reasonHash, Withdrawn!.Value);
     }
 
     /// <summary>

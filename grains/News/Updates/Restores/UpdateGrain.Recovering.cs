@@ -62,6 +62,18 @@ internal sealed partial class UpdateGrain
         );
     }
 
+    /// <summary>A mirror may send its corrected post again, with the link that was erased.</summary>
+    private Task<bool> WasLinkErasedBeforeRestore(CancellationToken cancellation) =>
+        lost.WasRemovedOrErased(Journal.Stream, [UpdateRemovals.LinkErased], countsAsErasure: _ => false, cancellation);
+
+    private async Task RepeatLinkErasureLostInRestore(CancellationToken cancellation)
+    {
+        if (!Committed.IsLinkErased && await WasLinkErasedBeforeRestore(cancellation))
+        {
+            await Record(CommandOfOwner("erase-link"), it => new OriginalLinkErased(it.Hashes.Attached), cancellation);
+        }
+    }
+
     private async Task RecordRemovedPostPlaceholder(
         Caller by,
         OrganisationId owner,

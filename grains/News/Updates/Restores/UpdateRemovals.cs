@@ -1,3 +1,4 @@
+using System.Globalization;
 using NetworkBackend.Networks;
 using NetworkBackend.Restores;
 using NetworkBackend.Shared.Consents;
@@ -12,6 +13,7 @@ namespace NetworkBackend.Updates;
 internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
 {
     public const string WithdrawnAtSource = "withdrawn-at-source";
+    public const string LinkErased = "link-erased";
 
     private const string Withdrawn = "withdrawn";
     private const string Deleted = "deleted";
@@ -26,6 +28,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     private const string PasswordSet = "password-set";
     private const string OriginalRemoved = "original-removed";
     private const string SourceTextErased = "source-text-erased";
+    private const string OriginalChanged = "original-changed";
     private const string PictureHidden = "picture-hidden";
 
     /// <summary>The steps by which staff take a whole update away.</summary>
@@ -80,6 +83,8 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             .. Removal.ForFlagChange(MembersOnly, before.IsForMembers, after.IsForMembers),
             .. Removal.ForFlagChange(PasswordSet, before.AwaitsPasswordRemoval, after.AwaitsPasswordRemoval),
             .. Removal.ForFlagChange(OriginalRemoved, before.AwaitsRepublication, after.AwaitsRepublication),
+            .. Removal.ForFlagChange(LinkErased, before.IsLinkErased, after.IsLinkErased),
+            .. RemovalsForHiding(before, after),
             .. Removal.ForFlagChange(SourceTextErased, before.IsSourceTextErased, after.IsSourceTextErased),
             .. Removal.RemovalsAndReversalsBetween(RemovalsForHiddenPictures(before), RemovalsForHiddenPictures(after)),
         ];
@@ -88,6 +93,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     public Decision<UpdateEvent> DecideRepeatedRemoval(Update state, Removal removal, RemovalContext context) =>
         removal.ActionCode switch
         {
+            LinkErased when state.State != UpdateState.Unknown => EraseLink(state, new UpdateId(context.ResourceId)),
             _ when state.IsPermanentlyWithdrawn => Decision.AlreadySo,
             Withdrawn => new UpdateWithdrawn(ReasonFor(removal).Hash, context.Now),
 
@@ -97,6 +103,9 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
                 new UpdateWithdrawn(ReasonFor(removal).Hash, context.Now, AtSource: true),
             MirroringEnded when state is { State: not UpdateState.Unknown, Mirror: not { IsTakenOver: true } } =>
                 state.CreateContentEvent(state.Hashes, context.Now),
+            OriginalChanged when state.ComparisonNumber < ComparisonNumberOf(removal) => state.HideForComparison(
+                context.Now
+            ),
             PasswordSet => state.WithdrawForPassword(ReasonFor(removal).Hash, context.Now),
             OriginalRemoved => state.WithdrawForAbsence(ReasonFor(removal).Hash, context.Now),
 
@@ -130,6 +139,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         removal.ActionCode switch
         {
             WithdrawnAtSource or OriginalRemoved => StoredTextFactory.FromBody(WithdrawalReasons.AtSource),
+            OriginalChanged => Update.ComparisonReason,
             PasswordSet => StoredTextFactory.FromBody(WithdrawalReasons.Password),
             SourceTextErased => StoredTextFactory.FromBody(WithdrawalReasons.ErasedWordsReturned),
             _ => RemovalContext.PlaceholderReason,
@@ -144,6 +154,27 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             .. state.Hashes.CaptionHashes(),
         ];
         return shown.Intersect(hashes).Any() ? state.Owner : null;
+    }
+
+    /// <summary>Never reversed, because a restore also loses the correction with which staff showed it again.</summary>
+    private static Removal[] RemovalsForHiding(Update before, Update after) =>
+        after.ComparisonNumber > before.ComparisonNumber
+            ? [new(OriginalChanged, after.ComparisonNumber.ToString(CultureInfo.InvariantCulture))]
+            : [];
+
+    private static int ComparisonNumberOf(Removal removal) =>
+        int.Parse(removal.AffectedIdsOrDates, CultureInfo.InvariantCulture);
+
+    /// <summary>The texts with the link are erased again before this step.</summary>
+    private static Decision<UpdateEvent> EraseLink(Update update, UpdateId id)
+    {
+        if (update.IsLinkErased)
+        {
+            return Decision.AlreadySo;
+        }
+
+        Decision<UpdateEvent> erasure = new OriginalLinkErased(update.Hashes.Attached);
+        return erasure with { ExtraStatements = [OriginalLinks.DeleteRedirectsStatement(id)] };
     }
 
     private static IEnumerable<Removal> RemovalsOfCoPublishers(Update update) =>

@@ -61,6 +61,7 @@ internal sealed record RevisionDecision(Update UpdateWhenPrepared, MergedContent
             )
             .WithFallbackRefusal(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
             .WithFallbackRefusal(UpdateContentFields.All.Check(Content.After, Content.Before))
+            .Then(events => update.With(events).EndComparison(viewer, change.ComparedOriginal, now))
             .Then(events => update.With(events).ReinviteDeclined(viewer, change.AskAgain))
             .Then(events => update.With(events).ApplyPublicationRequest(viewer, change.Then, publishing, now))
             .RefuseIfCentreClosed(Context.ClosedCentres, update.CentresJoiningWith);

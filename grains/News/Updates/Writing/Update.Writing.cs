@@ -64,7 +64,7 @@ internal sealed partial record Update
         var changesAcceptedText = AcceptedCentres.Any() && !hashes.HasSameVisibleContent(Hashes);
         return State switch
         {
-            UpdateState.Withdrawn => UpdateRefusals.IsWithdrawn,
+            UpdateState.Withdrawn when !AwaitsComparison => UpdateRefusals.IsWithdrawn,
             UpdateState.Merged => UpdateRefusals.IsMerged,
             _ when events.IsEmpty => Decision.AlreadySo,
             _ when IsPublishedOrScheduled && !viewer.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
@@ -90,7 +90,7 @@ internal sealed partial record Update
     public UpdateEvent CreateContentEvent(ContentHashes hashes, DateTimeOffset now, UpdateChangeKind? kind = null)
     {
         bool? onlyLabels = Mirror is not null && hashes.DiffersOnlyInLabels(Hashes) ? true : null;
-        if (State == UpdateState.Published)
+        if (IsPublishedOrHidden)
         {
             return new UpdateRevised(Revision + 1, hashes, now, Kind: kind) { OnlyLabels = onlyLabels };
         }
@@ -110,7 +110,7 @@ internal sealed partial record Update
     {
         var isWider =
             hashes.Audience != Hashes.Audience || (IsForMembers && hashes.Networks.Except(Hashes.Networks).Any());
-        return isWider && (State == UpdateState.Published || IsJoint) ? UpdateRefusals.AudienceFixed : null;
+        return isWider && (IsPublishedOrHidden || IsJoint) ? UpdateRefusals.AudienceFixed : null;
     }
 
     private Refusal? CheckTextsNotRedacted(UpdateChange change, ContentHashes hashes) =>

@@ -60,7 +60,7 @@ internal sealed partial class UpdateGrain : IUpdateRevising
     {
         var revision = await PrepareRevision(command.By, change, post, cancellation);
         var outcome = change.ErasesEarlier
-            ? await EraseEarlier(command, Decide, revision.Content.TextsToStore, revision: null, cancellation)
+            ? await EraseEarlier(command, revision, number: null, cancellation)
             : await RecordAndView(command, Decide, AppendExtrasFor(revision), cancellation);
         await revision.Context.AltTextChanges.InvalidateCachesIfSaved(outcome.Succeeded);
         return outcome.ToAttemptOutdatedOnConflict(UpdateRefusals.WrittenMeanwhile);
@@ -89,7 +89,7 @@ internal sealed partial class UpdateGrain : IUpdateRevising
 
         var erasesOnlyFiles = change is { ErasesOldFiles: true, ErasesEarlier: false };
         var invited = change.AskAgain.AddRange(change.Invite ?? []);
-        var mayPublish = change.Then is not null || post is not null;
+        var mayPublish = change.Then is not null || change.ComparedOriginal is not null || post is not null;
         var altTexts = change.AltTexts.AddRange(
             AltTextChange.RequestedAltTexts(content.After.Picture, change.PictureAlt)
         );

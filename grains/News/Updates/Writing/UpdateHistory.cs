@@ -37,6 +37,18 @@ internal sealed class UpdateHistory(
     public Task<UpdateContent> CurrentContent(CancellationToken cancellation) =>
         TextReaderWithRedactedEvicted().ReadContent(journal.Stream, journal.LastCommit.State.Hashes, cancellation);
 
+    /// <summary>Any content of this update with its texts, without erased ones.</summary>
+    /// <param name="unstored">Texts of it that are not stored yet.</param>
+    public Task<UpdateContent> ReadContent(
+        ContentHashes hashes,
+        CancellationToken cancellation,
+        ImmutableArray<StoredText>? unstored = null
+    ) => TextReaderWithRedactedEvicted().ReadContent(journal.Stream, hashes, cancellation, unstored);
+
+    /// <summary>A text without a title, such as a link; null if it is erased.</summary>
+    public Task<string?> ReadBodyText(string hash, CancellationToken cancellation) =>
+        TextReaderWithRedactedEvicted().ReadBodyText(journal.Stream, hash, cancellation);
+
     /// <summary>Caches texts that will probably be needed next, except redacted ones.</summary>
     public void CacheTexts(ImmutableArray<StoredText> storedTexts) => texts.AddToCache(storedTexts);
 
@@ -320,6 +332,11 @@ internal sealed class UpdateHistory(
             if (state.Revision > number && recorded.Type is ("update.drafted" or "update.edited" or "update.revised"))
             {
                 revisions[state.Revision] = (recorded, state);
+            }
+            else if (recorded.Type == "update.link_erased" && revisions.TryGetValue(state.Revision, out var written))
+            {
+                // The files and the byline are stored anew, without the link.
+                revisions[state.Revision] = (written.Event, state);
             }
         }
 

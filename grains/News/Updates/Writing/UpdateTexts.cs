@@ -90,13 +90,16 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     public void EvictFromCache(IEnumerable<string> hashes) => _texts.MarkErased(hashes);
 
     /// <summary>The content with its texts, without the redacted ones.</summary>
+    /// <param name="unstored">Texts of it that are not stored yet.</param>
     public async Task<UpdateContent> ReadContent(
         string stream,
         ContentHashes contentHashes,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        ImmutableArray<StoredText>? unstored = null
     )
     {
-        var texts = await Read(stream, contentHashes, cancellation);
+        var stored = await Read(stream, contentHashes, cancellation);
+        var texts = stored.SetItems((unstored ?? []).Select(it => KeyValuePair.Create(it.Hash, it)));
         var attachments = Attachments.Of(
             contentHashes.Attached is { } attached ? texts.GetValueOrDefault(attached)?.Body : null
         );

@@ -209,9 +209,8 @@ public class FindingANameInTexts(RunningGateway gateway)
         using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         var hit = Assert.Single(await Search(leader, centre));
-        leader.Shows("Slett hele saken for godt");
         await leader.Open(LinkOf(hit));
-        await leader.Press("Trekk saken tilbake", ("grunn", "Et navn"), ("slett", "on"));
+        await leader.Press("Lagre endringen", ("slett-gammelt", "on"));
 
         Assert.Empty(await Search(leader, centre));
     }

@@ -65,6 +65,59 @@ public sealed class RestoringPostsFromWordPress : IAsyncLifetime
     }
 
     [Fact]
+    public async Task a_post_that_was_hidden_after_the_backup_must_be_compared_again()
+    {
+        var story = Site.Publish("Min vei", "<p>Tordis fortelller.</p>");
+        await Poll();
+        var path = $"/v1/updates/{(await ReadIdsByTitle())["Min vei"]}";
+        await _server.Do("PATCH", path, new { texts = ExampleItems.InBokmal("Min vei", "Tordis forteller.") });
+        await _server.BackUp();
+        story.Save("<p>En gjest fortelller.</p>");
+        await Poll();
+        var correction = new { texts = ExampleItems.InBokmal("Min vei", "En gjest forteller."), comparedOriginal = 1 };
+        await _server.Do("PATCH", path, correction);
+
+        await _server.Restore();
+
+        await _server.Gateway.Public.Get(path).IsStatus(410);
+        Assert.Contains("changedOriginal", await _server.ReadText(path), StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task a_mirror_does_not_bring_back_an_erased_link(bool isInBackup)
+    {
+        var address = $"/v1/external-updates/{_centre}/17";
+        const string originalUrl = "https://senteret.example/tordis-er-rusfri";
+        var corrected = new
+        {
+            texts = ExampleItems.InBokmal("Min vei", "En gjest."),
+            originalUrl,
+            eraseEarlier = true,
+        };
+        if (!isInBackup)
+        {
+            await _server.BackUp();
+        }
+
+        await _server.Do("PUT", address, new { texts = ExampleItems.InBokmal("Min vei", "Tordis."), originalUrl });
+        if (isInBackup)
+        {
+            await _server.Do("PUT", address, corrected with { eraseEarlier = false });
+            await _server.BackUp();
+        }
+
+        await _server.Do("PUT", address, corrected);
+
+        await _server.Restore();
+        await _server.Do("PUT", address, corrected with { eraseEarlier = false });
+        await _server.Do("PUT", address, corrected with { eraseEarlier = false });
+
+        var post = await _server.ReadText(address);
+        Assert.Contains("En gjest.", post, StringComparison.Ordinal);
+        Assert.DoesNotContain("tordis", post, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
     public async Task an_erased_photo_that_the_backup_lacks_is_not_imported_again()
     {
         await _server.BackUp();

@@ -81,6 +81,12 @@ public partial class PressingTheWrongButton(AgeingSessions gateway)
             await staff.Open($"{page}/{question}");
             CheckButtons(staff, isQuestionPage: true);
         }
+
+        var copy = ExampleItems.Update(staff.CurrentOrganisation, body: "Vi gikk.");
+        await gateway.Operator.Post("/v1/updates", copy).IsStatus(201);
+        await gateway.Operator.Post($"/v1/updates/{staff.CurrentId}/redactions", new { revision = 1, reason = "Navn" });
+        await staff.Open($"{page}/like");
+        CheckButtons(staff, isQuestionPage: true);
     }
 
     private async Task VisitComingActivity(JointTrip trip)

@@ -13,6 +13,7 @@ internal static class SlipRemedies
             ["saveItem"] = "saveItem",
             ["saveItem publiser"] = "removeItem",
             ["saveItem na"] = "removeItem",
+            ["saveItem vis-igjen"] = "removeItem",
             ["saveItem uten"] = "saveItem publiser",
             ["restoreItem"] = "removeItem",
             ["copyItem"] = "removeItem",
@@ -67,6 +68,7 @@ internal static class SlipRemedies
         {
             ["removeItem"] = "Ingen kan hente det fram igjen",
             ["erasePicture"] = "Ingen kan hente dette fram igjen",
+            ["reviewSimilarItems"] = "slettes for godt",
             ["eraseEarlierVersions"] = "Ingen kan hente dette fram igjen",
             ["eraseEarlierVersion"] = "kan ingen lese denne teksten",
             ["answerItem fjern"] = "står ikke lenger bak saken",

@@ -458,6 +458,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             itemPath
         );
         await Post($"{itemPath}/redactions", new { revision = 1, reason = NameThere });
+        await Post($"{itemPath}/similar", new { keep = new[] { "upd-k3v9x2m7q4w8" } });
         foreach (
             var path in new[]
             {

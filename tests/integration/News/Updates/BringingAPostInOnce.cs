@@ -361,9 +361,9 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         var path = await PathOf("Bål");
         await Editor.Patch(path, new { texts = Texts("Anonym") }, IfMatch.Any).IsStatus(200);
         await Bring('M');
+        var post = Assert.Single((await Editor.Get(Posts)).Items);
         await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" }).IsStatus(200);
 
-        var post = Assert.Single((await Editor.Get(Posts)).Items);
         await Editor.Delete($"{Posts}/{post.GetProperty("externalId")}").IsStatus(204);
 
         await AssertListed();

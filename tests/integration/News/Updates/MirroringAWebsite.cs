@@ -82,7 +82,8 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         );
 
         var again = await Send("Lang tur").IsStatus(200);
-        Assert.Equal(("ignored", acted.Tag), (again.Text("result"), again.Tag));
+        Assert.Equal(("ignored", acted.Text("state")), (again.Text("result"), again.Text("state")));
+        Assert.Equal(acted.Json.GetProperty("texts").ToString(), again.Json.GetProperty("texts").ToString());
         await _program.Delete($"{Posts}/17");
         await Send("Tur");
         Assert.Empty(await Titles());
@@ -104,7 +105,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         );
         var reverted = await Send("Først", slug);
         Assert.Equal("ignored", reverted.Text("result"));
-        Assert.Equal(slug, Assert.Single((await _program.Get(Posts)).Items).GetProperty("externalId").GetString());
+        Assert.Empty((await _program.Get(Posts)).Items);
 
         await _program
             .Post($"/v1/updates/{reverted.Text("id")}/redactions", new { revision = 2, reason = "Etter ønske" })

@@ -51,7 +51,6 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
         {
             TextHitKind.Update when hit.IsEarlierVersion => EraseEarlierVersions(new(hit.Item)),
             TextHitKind.Update or TextHitKind.Draft or TextHitKind.UpdateFile => CorrectUpdate(new(hit.Item)),
-            TextHitKind.ImportedAddress => grains.Update(new(hit.Item)).Erase(By, Why, default).Succeeds(),
             TextHitKind.RemovedUpdate => EraseRemovedUpdate(new(hit.Item)),
             TextHitKind.InvitationAnswer => EraseAnswers(new(hit.Item)),
             TextHitKind.Recommendation => CorrectRecommendations(new(hit.Item)),

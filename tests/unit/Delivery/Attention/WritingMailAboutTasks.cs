@@ -23,7 +23,8 @@ public class WritingMailAboutTasks
     [Theory, InlineData("nb", "fra"), InlineData("nn", "frå"), InlineData("en", "from")]
     public void every_task_subject_has_the_desks_heading_and_the_sender_but_no_title(string language, string from)
     {
-        foreach (var task in EveryTask.Where(it => it.Type is not (WaitingTypes.Withdrawal or WaitingTypes.Erasure)))
+        string[] withoutTitle = [WaitingTypes.Withdrawal, WaitingTypes.Erasure, WaitingTypes.OriginalChanged];
+        foreach (var task in EveryTask.Where(it => !withoutTitle.Contains(it.Type)))
         {
             var heading = new TaskPhrases(language).Heading(task);
 

@@ -32,7 +32,6 @@ internal static class TextHitPaths
             hit.Kind switch
             {
                 TextHitKind.Update when hit.IsEarlierVersion => links.Update(new(hit.Item)).Versions,
-                TextHitKind.ImportedAddress => links.Update(new(hit.Item)).Remove,
                 TextHitKind.RemovedUpdate => links.Update(new(hit.Item)).RemovedPage,
                 TextHitKind.Recommendation => links.Update(new(hit.Item)).Recommendations,
                 TextHitKind.Picture => links.ErasePicture(new(hit.Item)),

@@ -81,10 +81,6 @@ internal static class TextHitWords
                 "Kopien blir slettet når du sletter tidligere versjoner av saken som den er slått sammen med.",
                 "Kopien blir sletta når du slettar tidlegare versjonar av saka som han er slått saman med.",
                 "To erase the duplicate, erase the earlier versions of the update it was merged into."],
-            { Kind: TextHitKind.ImportedAddress } => words[
-                "Navnet står i adressen som saken er hentet fra, og den kan ikke rettes her. Slett hele saken for godt, og rett adressen på nettstedet deres.",
-                "Namnet står i adressa som saka er henta frå, og ho kan ikkje rettast her. Slett heile saka for godt, og rett adressa på nettstaden dykkar.",
-                "The name is in the URL this update was imported from, which you cannot edit here. Erase the whole update permanently, and change the URL on your website."],
             { Kind: TextHitKind.OpeningHours } => words[
                 $"Gjelder det en bestemt dag, finner du den nederst, under «{words.OtherDays}».",
                 $"Gjeld det ein bestemt dag, finn du han nedst, under «{words.OtherDays}».",

@@ -41,10 +41,6 @@ internal static class RestoreWords
             "Ord som dere slettet, kan ha kommet tilbake fra nettsiden deres ved en teknisk feil. Saken er tatt bort fra dette nettstedet, men teksten er fortsatt lagret her.",
             "Ord som de sletta, kan ha kome tilbake frå nettsida dykkar ved ein teknisk feil. Saka er teken bort frå denne nettstaden, men teksten er framleis lagra her.",
             "Words that you erased may have come back from your own website because of a technical problem. The update is no longer on this site, but its text is still stored here."];
-        public string CopyKeepsErasedWords => words[
-            "Navn blir med i kopien, og forsvinner ikke når du sletter denne.",
-            "Namn blir med i kopien, og forsvinn ikkje når du slettar denne.",
-            "Any names are copied too, and stay in the copy when you erase this update."];
         public string TextHasNoErasedWords => words[
             "Teksten har ikke noe som må slettes",
             "Teksten har ikkje noko som må slettast",

@@ -1,4 +1,5 @@
 using NetworkBackend.Sources;
+using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Sources;
@@ -24,10 +25,6 @@ internal static class SourceWords
             "Website address"];
         public string IsImportedPost => words[
             "Saken er hentet fra en annen nettside.", "Saka er henta frå ei anna nettside.", "This update was imported from another website."];
-        public string OriginalLinkStays(string link) => words[
-            $"Lenken til originalen er offentlig: {link} Står det et navn i den, må den rettes på nettsiden før dere retter noe her. Ellers må dere slette hele saken for godt.",
-            $"Lenka til originalen er offentleg: {link} Står det eit namn i henne, må ho rettast på nettsida før de rettar noko her. Elles må de slette heile saka for godt.",
-            $"The link to the original is public: {link} If it contains a name, correct it on the website before you edit anything here. Otherwise you must erase the whole update."];
         public string MissingPostStays => words[
             "Vi finner den ikke der lenger. Den står her til dere trekker den tilbake, og rettelser må dere gjøre her.",
             "Vi finn henne ikkje der lenger. Ho står her til de trekkjer henne tilbake, og rettingar må de gjere her.",
@@ -109,13 +106,13 @@ internal static class SourceWords
                 "The source is not being read. Whatever you correct or remove there must also be corrected or removed here."],
             { FollowsOlderPosts: true } => words[
                 "Det dere retter eller fjerner på nettsiden, følger etter her innen et døgn eller to, og med en gang ved «Les nå». "
-                    + "En tekst dere har rettet her, blir stående. Vi merker ikke at dere bare sletter filen til et bilde, så ta det ut av saken. "
+                    + $"{words.EditedUpdateIsHidden} Vi merker ikke at dere bare sletter filen til et bilde, så ta det ut av saken. "
                     + "Har dere rettet et galleri i mediebiblioteket, må dere lagre saken på nytt der.",
                 "Det de rettar eller fjernar på nettsida, følgjer etter her innan eit døgn eller to, og med ein gong ved «Les no». "
-                    + "Ein tekst de har retta her, blir ståande. Vi merkar ikkje at de berre slettar fila til eit bilete, så ta det ut av saka. "
+                    + $"{words.EditedUpdateIsHidden} Vi merkar ikkje at de berre slettar fila til eit bilete, så ta det ut av saka. "
                     + "Har de retta eit galleri i mediebiblioteket, må de lagre saka på nytt der.",
                 "Whatever you correct or remove on the website follows here within a day or two, or at once with ‘Check now’. "
-                    + "A text you have edited here stays. Deleting only a photo’s file is not noticed, so take the photo out of the post. "
+                    + $"{words.EditedUpdateIsHidden} Deleting only a photo’s file is not noticed, so take the photo out of the post. "
                     + "After editing a gallery in the media library, save the post again there."],
             _ => words[
                 "Bare de nyeste sakene følger rettelser på nettsiden. Eldre saker må dere også rette her, og en sak som blir slettet eller skjult der, må dere trekke tilbake her. "

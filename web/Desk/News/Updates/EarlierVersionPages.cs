@@ -108,6 +108,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         var erased = await grains
             .Update(update.Id)
             .EraseEarlierRevisions(request.CreateCommand(), revision: null, cancellation);
+        erased = await SimilarUpdateChoice.SendAfter(erased, request, grains.Update(update.Id), cancellation);
         return erased.Succeeded
             ? DeskResponse.Redirect(
                 request.Context.Links.Update(update.Id).Versions,
@@ -149,6 +150,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         var erased = await grains
             .Update(model.Update.Id)
             .EraseEarlierRevisions(request.CreateCommand(), model.Version.Number, cancellation);
+        erased = await SimilarUpdateChoice.SendAfter(erased, request, grains.Update(model.Update.Id), cancellation);
         return erased.Succeeded
             ? DeskResponse.Redirect(
                 request.Context.Links.Update(model.Update.Id).Versions,

@@ -55,19 +55,15 @@ internal static class ErasingWords
 
         /// <summary>What it does to an activity or a centre's profile.</summary>
         public string EraseOldWithPictures => words[
-            $"Da blir alle tidligere tekster og bilder borte, også for dere. {words.SharedPicturesStay}",
-            $"Då blir alle tidlegare tekstar og bilde borte, òg for dykk. {words.SharedPicturesStay}",
-            $"All earlier text and photos will be erased for everyone, including you. {words.SharedPicturesStay}"];
-        public string SharedPicturesStay => words[
-            "Bilder som også brukes andre steder, for eksempel i en kopi, blir stående der.",
-            "Bilde som òg er i bruk andre stader, til dømes i ein kopi, blir ståande der.",
-            "Photos that are also used elsewhere, such as in a copy, stay there."];
+            "Da blir alle tidligere tekster og bilder borte herfra, også for dere.",
+            "Då blir alle tidlegare tekstar og bilde borte herifrå, òg for dykk.",
+            "All earlier text and photos will be erased from this item for everyone, including you."];
 
         /// <summary>Follows the success message of a form in which the checkbox was ticked.</summary>
         public string EarlierContentIsErased => words[
-            $"Det som sto før, er slettet for godt. {words.SharedPicturesStay}",
-            $"Det som stod før, er sletta for godt. {words.SharedPicturesStay}",
-            $"Earlier versions were permanently erased. {words.SharedPicturesStay}"];
+            "Det som sto før, er slettet for godt.",
+            "Det som stod før, er sletta for godt.",
+            "Earlier versions were permanently erased."];
 
         public string EarlierVersionsLead => words[
             "Tidligere versjoner er ikke offentlige. Dere og de som er invitert til saken, kan lese dem. Åpne en versjon for å ta den tilbake eller slette den.",

@@ -50,9 +50,20 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         }
 
         var erases = request.HasField("slett");
+        if (!erases && request.HasField(SimilarUpdateChoice.EraseField))
+        {
+            var context = request.Context.WithError(request.Context.Words.SimilarNeedErasure);
+            return await renderer.RenderDeskPage<WithdrawPage>(context, update);
+        }
+
         var outcome = erases
             ? await ErasePermanently(request, update, cancellation)
             : await WithdrawOrDeleteDraft(request, update, cancellation);
+        if (erases)
+        {
+            outcome = await SimilarUpdateChoice.SendAfter(outcome, request, grains.Update(update.Id), cancellation);
+        }
+
         if (!outcome.Succeeded)
         {
             return await renderer.RenderDeskPage<WithdrawPage>(request.Context.WithError(outcome.Refusal), update);
@@ -77,7 +88,8 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     )
     {
         var grain = grains.Update(update.Id);
-        return update.State switch
+        var state = update.ChangedOriginal is null ? update.State : UpdateState.Published;
+        return state switch
         {
             // A colleague was faster.
             UpdateState.Withdrawn or UpdateState.Deleted => update,
@@ -164,7 +176,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     private async Task<DeskResponse> ShowRemoved(DeskRequest request, CancellationToken cancellation)
     {
         var update = await FindOwnUpdate(request, cancellation);
-        return update is { State: UpdateState.Withdrawn or UpdateState.Deleted }
+        return update is { State: UpdateState.Withdrawn or UpdateState.Deleted, ChangedOriginal: null }
             ? await RenderRemovedUpdate(request, update, cancellation)
             : DeskResponse.Redirect(
                 update is null ? request.Context.Links.Updates : request.Context.Links.Update(update.Id)

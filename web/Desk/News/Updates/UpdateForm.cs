@@ -33,7 +33,7 @@ internal static class UpdateForm
     {
         var content = savedUpdate?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []);
         var words = submittedRequest.Context.Words;
-        var isOut = savedUpdate?.State == UpdateState.Published;
+        var isOut = savedUpdate is { State: UpdateState.Published } or { ChangedOriginal: not null };
         Form<UpdateContent> form = new(content)
         {
             StoredVersion = savedUpdate?.Version ?? 0,

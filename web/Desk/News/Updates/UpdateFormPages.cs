@@ -36,6 +36,14 @@ public sealed record UpdateFormModel(
     /// <summary>The networks that it can name.</summary>
     public NetworkChoice Networks { get; init; } = NetworkChoice.None;
 
+    /// <summary>
+    /// The updates with the text or photos that the form is about to erase, once staff have asked for that.
+    /// </summary>
+    public ImmutableArray<SimilarUpdate> SimilarUpdates { get; init; } = [];
+
+    /// <summary>The hidden field with the number of the original that the page shows.</summary>
+    internal const string ComparedField = "sammenlignet";
+
     /// <summary>The boxes with the organisations to ask again after a correction.</summary>
     internal const string AskAgainField = "spor-igjen";
 
@@ -67,6 +75,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                     UpdateButtons.PublishNow,
                     UpdateButtons.Unschedule,
                     UpdateButtons.Preview,
+                    UpdateButtons.ShowAgain,
                 ],
                 AcceptsFileUploads = true,
             },
@@ -101,7 +110,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
         if (
             found.Refusal?.Code == "update.deleted"
-            || (found.Value is { State: UpdateState.Withdrawn } gone && gone.Owner == request.Organisation)
+            || (
+                found.Value is { State: UpdateState.Withdrawn, ChangedOriginal: null } gone
+                && gone.Owner == request.Organisation
+            )
         )
         {
             return DeskResponse.Redirect(request.Context.Links.Update(id).RemovedPage);
@@ -287,6 +299,11 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             return undescribed;
         }
 
+        if (await AskAboutSimilarUpdates(request, model, content, cancellation) is { } question)
+        {
+            return question;
+        }
+
         var change = ChangeFromStored(request, content, model.StoredUpdate) with
         {
             AltTexts = model.Gallery.ReadAltTexts(edit),
@@ -333,6 +350,11 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                         ? update.CreateDraft(request.CreateCommand(), draft, cancellation)
                         : update.Revise(edit.Command, change, cancellation)
                 );
+        if (change.ErasesEarlier)
+        {
+            saved = await SimilarUpdateChoice.SendAfter(saved, request, update, cancellation);
+        }
+
         // A change can ask again only together with a new text, but the comment may have been about a picture.
         foreach (var organisation in askedAgain.Except(change.AskAgain))
         {
@@ -365,6 +387,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                 address,
                 view switch
                 {
+                    { ChangedOriginal: not null } => UpdateMessages.StillHidden,
                     { PublishAt: not null } => UpdateMessages.Scheduled,
                     _ when publishes => UpdateMessages.Published,
                     { State: UpdateState.Published } => UpdateMessages.ChangesPublished,
@@ -373,6 +396,45 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                 }
             )
         );
+    }
+
+    /// <summary>
+    /// What is erased depends on the correction, so the form can list similar updates only after it is sent.
+    /// </summary>
+    private async Task<DeskResponse?> AskAboutSimilarUpdates(
+        DeskRequest request,
+        UpdateFormModel model,
+        UpdateContent content,
+        CancellationToken cancellation
+    )
+    {
+        var erases = request.ErasesEarlierVersions;
+        var hasTicks = request.HasField(SimilarUpdateChoice.EraseField);
+        if (!request.Context.MergeConflicts.IsEmpty || !(erases || hasTicks))
+        {
+            return null;
+        }
+
+        var erasure = PlannedErasure.EarlierVersions with { Correction = content };
+        var similar = await grains.Update(model.Id).ListSimilarBeforeErasure(request.By, erasure, cancellation);
+        if (erases && SimilarUpdateChoice.HasShownAll(request, similar))
+        {
+            return null;
+        }
+
+        var words = request.Context.Words;
+        var context = request.Context.WithError(erases ? words.ChooseAmongSimilar : words.SimilarNeedErasure);
+        return await renderer.RenderDeskPage<UpdateFormPage>(context, model with { SimilarUpdates = similar });
+    }
+
+    private static int? ReadComparedOriginal(DeskRequest request)
+    {
+        var hasNumber = int.TryParse(
+            request.ReadText(UpdateFormModel.ComparedField),
+            CultureInfo.InvariantCulture,
+            out var number
+        );
+        return hasNumber && request.PressedButton == UpdateButtons.ShowAgain ? number : null;
     }
 
     /// <summary>What differs from the stored update. The rest is left out, so that it is not checked again.</summary>
@@ -410,6 +472,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             IsKindUndecided = !request.HasField("endring"),
             Then = UpdateForm.ReadPublicationSchedule(request, savedUpdate),
             ErasesEarlier = request.ErasesEarlierVersions,
+            ComparedOriginal = ReadComparedOriginal(request),
             InviteMembers = request.TickedMembers("spor"),
             Audience = typedContent.Audience == storedContent.Audience ? null : typedContent.Audience,
         };

@@ -101,6 +101,10 @@ internal static class UpdateHelp
                     $"Tek du bort heile saka, kryssar du av for **{words.EraseTextToo}**.",
                     $"If you are removing the whole update, tick **{words.EraseTextToo}**."],
                 words[
+                    "Har andre saker samme tekst eller bilde, får du se dem først. Kryss av for dem som også skal slettes.",
+                    "Har andre saker same tekst eller bilde, får du sjå dei først. Kryss av for dei som òg skal slettast.",
+                    "If other updates have the same text or photo, you will see them first. Tick any that should be erased too."],
+                words[
                     "Før du publiserer, spør vi om navn og nummer som kan være private. Vi finner ikke alt, så les selv også.",
                     "Før du publiserer, spør vi om namn og nummer som kan vere private. Vi finn ikkje alt, så les sjølv òg.",
                     "Before you publish, we flag names and numbers that may be private. We may miss some, especially in English, so check the text yourself too."]),

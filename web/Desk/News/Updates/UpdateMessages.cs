@@ -98,6 +98,24 @@ internal sealed class UpdateMessages : IDeskMessages
         "Dei tidlegare versjonane er sletta for godt.",
         "Earlier versions erased permanently.");
 
+    public static DeskMessage SimilarErased { get; } = new(
+        "like-slettet-ok",
+        "Sakene du krysset av for, er slettet for godt.",
+        "Sakene du kryssa av for, er sletta for godt.",
+        "The updates you ticked were erased permanently.");
+
+    public static DeskMessage SimilarKept { get; } = new(
+        "like-beholdt-ok",
+        "Sakene blir stående.",
+        "Sakene blir ståande.",
+        "The updates have been kept.");
+
+    public static DeskMessage StillHidden { get; } = new(
+        "fortsatt-skjult-ok",
+        "Endringen er lagret. Saken er fortsatt skjult.",
+        "Endringa er lagra. Saka er framleis skjult.",
+        "Changes saved. The update is still hidden.");
+
     public static DeskMessage CommentErased { get; } = new(
         "kommentar-slettet-ok",
         "Det som var skrevet, er slettet for godt.",
@@ -121,6 +139,16 @@ internal sealed class UpdateMessages : IDeskMessages
             "Skriv litt tekst før du publiserer.",
             "Skriv litt tekst før du publiserer.",
             "Add some text before you publish."),
+        new(
+            "update.original_changed",
+            "Originalen er endret igjen. Sammenlign på nytt før du viser saken.",
+            "Originalen er endra att. Samanlikn på nytt før du viser saka.",
+            "The original has changed again. Compare the two once more before you show the update."),
+        new(
+            "update.awaits_comparison",
+            "Saken er skjult til dere har sammenlignet den med originalen.",
+            "Saka er skjult til de har samanlikna henne med originalen.",
+            "This update is hidden until you have compared it with the original."),
         new(
             "update.change_kind_required",
             "Si om dette bare er en retting, eller nytt innhold. Andre sentre har navnet sitt på saken.",

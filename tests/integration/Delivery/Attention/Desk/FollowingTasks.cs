@@ -43,6 +43,19 @@ public class FollowingTasks(AgeingSessions gateway)
         await Post($"{update}/withdraw", new { reason = "Feil bilde" });
         await _follower.Follow(partner, WaitingTypes.Withdrawal, "Feil bilde");
 
+        var mirrored = $"/v1/external-updates/{owner}/1";
+        var post = await gateway.Operator.Put(
+            mirrored,
+            new { texts = ExampleItems.InBokmal("Tur", "Vi gikk med Kari.") }
+        );
+        var edited = $"/v1/updates/{post.Text("id")}";
+        await Patch(edited, new { texts = ExampleItems.InBokmal("Fin tur", "Vi gikk med Kari.") });
+        await gateway.Operator.Put(mirrored, new { texts = ExampleItems.InBokmal("Tur", "Vi gikk.") });
+        await _follower.Follow(owner, WaitingTypes.OriginalChanged, "Kari");
+        await Create("/v1/updates", ExampleItems.Update(owner, body: "Vi gikk med Kari."));
+        await Post($"{edited}/redactions", new { revision = 1, reason = "Et navn" });
+        await _follower.Follow(owner, WaitingTypes.SimilarUpdates, "samme tekst eller bilde");
+
         _follower.AssertAllFollowed("update");
     }
 

@@ -204,19 +204,6 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
     }
 
     [Fact]
-    public async Task the_form_of_an_imported_post_shows_the_link_that_an_edit_leaves_public()
-    {
-        await ImportOlderPost();
-        var id = (await ReadIdsByTitle())["Min vei"];
-        var shown = await Gateway.Public.Get($"/v1/updates/{id}");
-        using var staff = await OpenSources();
-
-        await staff.Open($"/desk/{Centre}/saker/{id}");
-
-        staff.Shows($"er offentlig: {shown.Json.GetProperty("imported").GetProperty("link")}");
-    }
-
-    [Fact]
     public async Task an_upgrade_revises_nothing_and_lists_a_post_that_had_left_before()
     {
         Site.NamedApi = null;

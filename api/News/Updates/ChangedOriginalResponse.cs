@@ -1,0 +1,32 @@
+using System.Text.Json.Serialization;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Api.Updates;
+
+/// <summary>What the website has now of an update that is hidden until the two are compared.</summary>
+/// <param name="Number">Send it as <c>comparedOriginal</c> to show the update again.</param>
+/// <param name="Texts">Empty if a restore has lost them.</param>
+/// <param name="Pictures">Left out for a source, whose pictures leave the update by themselves.</param>
+/// <param name="Byline">Who wrote it.</param>
+/// <param name="Partial">True if the texts have only words that the update has too, because others were erased.</param>
+/// <param name="MissingWords">The words that the update has more often than the original.</param>
+internal sealed record ChangedOriginalResponse(
+    int Number,
+    ImmutableArray<TextResponse> Texts,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        ImmutableArray<UpdatePictureRecord>? Pictures,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Byline,
+    bool Partial,
+    ImmutableArray<string> MissingWords
+)
+{
+    public static ChangedOriginalResponse From(ChangedOriginal original) =>
+        new(
+            original.Number,
+            Texts: [.. original.Content.Texts.Select(TextResponse.From)],
+            UpdatePictureRecord.AllOf(original.Content),
+            original.Content.Byline,
+            original.IsPartial,
+            original.MissingWords
+        );
+}

@@ -1,0 +1,31 @@
+namespace NetworkBackend.Updates;
+
+/// <summary>The original of an update that is hidden until staff have compared the two.</summary>
+/// <param name="Number">Rises whenever the original loses more. Staff name it to show the update again.</param>
+/// <param name="Content">
+/// What its website has now; without texts if a restore has lost that. The original of a source has no pictures here,
+/// because these leave the update by themselves.
+/// </param>
+/// <param name="IsPartial">
+/// True if something was erased from the update. The website may still have that, so the content then has only the
+/// words that both share.
+/// </param>
+/// <param name="MissingWords">The words that the update has more often than its original, in their order.</param>
+[GenerateSerializer, Immutable, Alias("changed-original")]
+public sealed partial record ChangedOriginal(
+    int Number,
+    UpdateContent Content,
+    bool IsPartial,
+    ImmutableArray<string> MissingWords
+);
+
+/// <summary>How a source has read an item. A change of that is no change on the website.</summary>
+/// <param name="IsSummary">True if the source gave only a summary, or the beginning.</param>
+/// <param name="WasSummary">The same for the reading before this one.</param>
+/// <param name="IsRepeated">True if it was read again without any sign that the website has changed it.</param>
+[GenerateSerializer, Immutable, Alias("item-reading")]
+public sealed partial record ItemReading(bool IsSummary, bool WasSummary, bool IsRepeated)
+{
+    /// <summary>A whole post, as before.</summary>
+    public static ItemReading Whole { get; } = new(IsSummary: false, WasSummary: false, IsRepeated: false);
+}

@@ -1,0 +1,84 @@
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>A post as its website has it now.</summary>
+/// <param name="Content">Its texts, pictures and byline.</param>
+internal sealed record ReadOriginal(PostWriter Writer, UpdateContent Content)
+{
+    public ItemReading Reading { get; init; } = ItemReading.Whole;
+
+    /// <summary>False if the content says nothing about its pictures.</summary>
+    public bool KnowsPictures { get; init; } = true;
+}
+
+/// <summary>Decides what a new version of its original means for an update that does not follow it. Pure.</summary>
+/// <param name="Shown">What the update says and shows.</param>
+/// <param name="Before">
+/// The writer's previous version; null if it has none. It has no texts if an earlier release or a restore erased them.
+/// </param>
+/// <param name="IsSameForm">True if both versions are summaries, or both are whole.</param>
+internal sealed record OriginalComparison(
+    Update Update,
+    UpdateContent Shown,
+    UpdateContent? Before,
+    bool IsSameForm,
+    ReadOriginal Current
+)
+{
+    /// <summary>
+    /// Ends each stored original. Its hash then differs from that of the same words in the update, so that erasing the
+    /// original does not forbid staff to use its wording.
+    /// </summary>
+    private const string OriginalEnding = "\n\n";
+
+    /// <summary>True if the website has dropped a word or photo that the update still shows.</summary>
+    public bool HasLostShownContent()
+    {
+        if (Before is null || Current.Reading.IsRepeated)
+        {
+            return false;
+        }
+
+        var lostPictures = Before.Pictures.Select(it => it.Id).Except(CurrentContent().Pictures.Select(it => it.Id));
+        return lostPictures.Intersect(Shown.Pictures.Select(it => it.Id)).Any()
+            || PostWords.HasLostShownWord(ComparableWords(Before), CurrentContent(), Shown);
+    }
+
+    /// <summary>The current version, without any word that may have been erased here.</summary>
+    public UpdateContent ContentToKeep() =>
+        AsStored(Update.HasErasedAnything ? PostWords.KeepSharedWords(Shown, CurrentContent()) : CurrentContent());
+
+    /// <summary>What is compared of a content, in the form in which an original is stored.</summary>
+    public static UpdateContent AsStored(UpdateContent content)
+    {
+        var texts = content.Texts.Select(it => it with { Body = it.Body.TrimEnd() + OriginalEnding });
+        return PostWords.ContentOf([.. texts]).WithPictures(content.Pictures).WithByline(content.Byline);
+    }
+
+    public static bool AreSame(UpdateContent one, UpdateContent other) =>
+        AsStored(one).Texts.SequenceEqual(AsStored(other).Texts)
+        && one.Pictures.SequenceEqual(other.Pictures)
+        && one.Byline == other.Byline;
+
+    private UpdateContent CurrentContent() =>
+        Current.KnowsPictures ? Current.Content : Current.Content.WithPictures(Before?.Pictures ?? []);
+
+    private UpdateContent ComparableWords(UpdateContent before)
+    {
+        if (before.Texts.IsEmpty)
+        {
+            // Any shown word may have been there, unless the website still has the very text that was erased. An
+            // export does not give that text in the form in which it was stored.
+            var isUnchanged = Current.Content.Texts.ToTextHashes().Any(it => Update.IsRedacted(it.Hash));
+            before = isUnchanged || Current.Writer == PostWriter.Export ? before : Shown;
+        }
+
+        if (!IsSameForm)
+        {
+            return PostWords.TitlesOf(before);
+        }
+
+        return Current.Reading.IsSummary ? PostWords.CutToExcerpt(before, Current.Content) : before;
+    }
+}

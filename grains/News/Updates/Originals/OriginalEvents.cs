@@ -1,0 +1,13 @@
+namespace NetworkBackend.Updates;
+
+/// <summary>The website has a version that the update does not take, because staff have edited it.</summary>
+/// <param name="Writer">Who read it there. Each reads in its own way, so only its own versions are compared.</param>
+/// <param name="Said">That version.</param>
+/// <param name="IsSummary">True for a summary; null if it replaces a version of which that is not known.</param>
+/// <param name="WasSummary">The same for the last version that the update took.</param>
+internal sealed record OriginalChanged(PostWriter Writer, ContentHashes Said, bool? IsSummary, bool? WasSummary)
+    : UpdateEvent;
+
+/// <summary>The update no longer links to its original, and takes no link from a source or a mirror again.</summary>
+/// <param name="Attached">The hash of its <see cref="Attachments"/> from now on; null for none.</param>
+internal sealed record OriginalLinkErased(string? Attached) : UpdateEvent;

@@ -1,0 +1,116 @@
+using NetworkBackend.Pictures;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>
+/// Reads what an <see cref="OriginalComparison"/> needs, and plans its events. One instance for each activation.
+/// </summary>
+internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup, TimeProvider clock) : IScoped
+{
+    private static readonly ErasurePlan<UpdateEvent> nothing = new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
+
+    /// <summary>
+    /// Records a version that the update does not take, and hides the update if that has lost something.
+    /// </summary>
+    /// <param name="postHistory">Who wrote what in the update.</param>
+    /// <param name="update">Its state, with the events that precede these.</param>
+    public async Task<ErasurePlan<UpdateEvent>> PlanComparison(
+        PostHistory postHistory,
+        Update update,
+        ReadOriginal current,
+        CancellationToken cancellation
+    )
+    {
+        if (!update.MayShowText || current.Content.Texts.IsEmpty)
+        {
+            return nothing;
+        }
+
+        var comparison = await LoadComparison(postHistory, update, current, cancellation);
+        var hasLost = comparison.HasLostShownContent();
+        var kept = await WithStoredPicturesOnly(update.Owner, comparison, cancellation);
+        var isKnown =
+            comparison is { IsSameForm: true, Before: { } before } && OriginalComparison.AreSame(before, kept);
+        if (isKnown && !hasLost)
+        {
+            return nothing;
+        }
+
+        var (hashes, texts) = UpdateTexts.ToHashesAndTexts(kept);
+        var reading = current.Reading;
+        Decision<UpdateEvent> recorded = new OriginalChanged(
+            current.Writer,
+            hashes,
+            reading.IsSummary,
+            reading.WasSummary
+        );
+        if (!hasLost)
+        {
+            return new(recorded, AppendExtras.SkipIfNoEvents with { Texts = texts });
+        }
+
+        var extras = AppendExtras.SkipIfNoEvents with { Texts = texts.Add(Update.ComparisonReason) };
+        return new(recorded.Then(_ => update.HideForComparison(clock.Now())), extras);
+    }
+
+    private async Task<OriginalComparison> LoadComparison(
+        PostHistory postHistory,
+        Update update,
+        ReadOriginal current,
+        CancellationToken cancellation
+    )
+    {
+        var reading = current.Reading;
+        var versions = postHistory.LatestOriginals.RemoveAll(it => it.Writer != current.Writer);
+        var ofSameForm = versions.LastOrDefault(it => (it.IsSummary ?? reading.WasSummary) == reading.IsSummary);
+        var previous = ofSameForm ?? versions.LastOrDefault();
+        var before = previous is null ? null : await history.ReadContent(previous.Said, cancellation);
+        var shown = await history.ReadContent(update.Hashes, cancellation);
+        if (current.Writer == PostWriter.Source)
+        {
+            // Its pictures and their captions leave the update by themselves.
+            shown = PostWords.ContentOf(shown.Texts);
+            before = before is null ? null : PostWords.ContentOf(before.Texts);
+        }
+        else
+        {
+            current = current with { Content = await WithIdsOfShownPictures(current.Content, shown, cancellation) };
+        }
+
+        return new(update, shown, before, IsSameForm: ofSameForm is not null, current);
+    }
+
+    /// <summary>A photo that the website has uploaded again is still the same photo.</summary>
+    private async Task<UpdateContent> WithIdsOfShownPictures(
+        UpdateContent original,
+        UpdateContent shown,
+        CancellationToken cancellation
+    )
+    {
+        var sentIds = original.Pictures.Select(it => it.Id).ToList();
+        var shownIds = shown.Pictures.Select(it => it.Id).ToList();
+        if (!shownIds.Except(sentIds).Any())
+        {
+            return original;
+        }
+
+        var copies = await lookup.FindPicturesWithSamePixels(sentIds.Except(shownIds), cancellation);
+        return original.WithPictures(original.Pictures.Select(it => it with { Id = ShownCopyOf(it.Id) }));
+
+        PictureId ShownCopyOf(PictureId sent) => copies[sent].Intersect(shownIds).DefaultIfEmpty(sent).First();
+    }
+
+    /// <summary>The caption of a deleted picture could never be erased with it.</summary>
+    private async Task<UpdateContent> WithStoredPicturesOnly(
+        OrganisationId owner,
+        OriginalComparison comparison,
+        CancellationToken cancellation
+    )
+    {
+        var content = comparison.ContentToKeep();
+        var pictures =
+            comparison.Current.Writer == PostWriter.Source ? [] : content.Pictures.Take(UpdatePicture.Most).ToList();
+        var missing = await lookup.MissingPictures(owner, pictures.Select(it => it.Id), cancellation);
+        return content.WithPictures(pictures.ExceptBy(missing, it => it.Id));
+    }
+}

@@ -1,0 +1,266 @@
+using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Silo.Hosting;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Conventions;
+using NetworkBackend.Tests.Silo;
+using NetworkBackend.Tests.Site;
+using NetworkBackend.Tests.Sources;
+using NetworkBackend.Tests.Sources.WordPress;
+using NetworkBackend.Waiting;
+
+namespace NetworkBackend.Tests.Updates;
+
+/// <summary>
+/// Staff edit or erase from a post that a source, a mirror or an export brought, and its website goes on.
+/// </summary>
+[Trait("Size", "rest")]
+public sealed class ChangingAnEditedOriginal(RunningGateway gateway) : NewsFromSources(gateway)
+{
+    private readonly string _name =
+        $"torunn{string.Concat(Guid.NewGuid().ToByteArray().Select(it => (char)('a' + (it % 26))))}";
+    private string? _source;
+
+    private string Slug => $"{_name}-er-rusfri";
+
+    private string WithName => $"Vi var på tur med {_name}.";
+
+    private MockWordPress Site => field ??= new(Elsewhere);
+
+    [Theory, InlineData("source"), InlineData("mirror"), InlineData("export")]
+    public async Task a_post_that_loses_a_name_is_hidden_until_a_program_corrects_it(string way)
+    {
+        await Post(way, $"{WithName} Det var fnit.");
+        var path = await Edit($"{WithName} Det var fint.");
+        await Post(way, $"{WithName} Det var fnit. Takk til alle.");
+        await Gateway.Public.Get(path).IsStatus(200);
+
+        await Post(way, "Vi var på tur. Det var fnit. Takk til alle.");
+
+        await Gateway.Public.Get(path).IsStatus(410);
+        Assert.Empty(await ReadFeedUpdateIds());
+        Assert.Empty((await Gateway.Public.Get($"/v1/search?q={_name}")).Items);
+        Assert.Contains(WaitingTypes.OriginalChanged, await ReadTaskTypes());
+        var original = (await Editor.Get(path)).Json.GetProperty("changedOriginal");
+        Assert.Contains(_name, original.GetProperty("missingWords").ToString(), StringComparison.Ordinal);
+        var correction = new
+        {
+            texts = Texts("Vi var på tur. Det var fint."),
+            comparedOriginal = original.GetProperty("number").GetInt32(),
+        };
+        await Editor.Patch(path, correction, IfMatch.Any).IsStatus(200);
+        await Post(way, "Vi var på tur. Det var fnit. Takk til alle.");
+        Assert.Equal("Vi var på tur. Det var fint.", Body(await Gateway.Public.Get(path).IsStatus(200)));
+        Assert.Single(await ReadFeedUpdateIds());
+        Assert.Empty(await ReadTaskTypes());
+    }
+
+    [Fact]
+    public async Task staff_see_both_and_show_the_post_again_at_the_desk()
+    {
+        await Post("source", $"{WithName} Det var fnit.");
+        var path = await Edit($"{WithName} Det var fint.");
+        await Post("source", "Vi var på tur med flere. Det var fnit.");
+        using var staff = await Visitor.SignInAt(Gateway, Centre);
+
+        await staff.Follow("Se gjennom");
+        staff.Shows("Vi var på tur med flere.");
+        staff.Shows(WithName);
+        await staff.PressEnter(("tittel-nb", "Tur"), ("tekst-nb", "Vi var på tur. Det var fint."));
+        staff.Shows("fortsatt skjult");
+        await Gateway.Public.Get(path).IsStatus(410);
+        await staff.Press("Lagre og vis saken igjen", ("slett-gammelt", "on"));
+
+        Assert.Equal("Vi var på tur. Det var fint.", Body(await Gateway.Public.Get(path).IsStatus(200)));
+        await AssertNameIsInNoTable();
+    }
+
+    [Theory, InlineData("source"), InlineData("mirror"), InlineData("export")]
+    public async Task an_erasure_takes_the_link_along_and_the_website_brings_back_neither(string way)
+    {
+        await Post(way, $"{WithName} Kari var med.");
+        var path = await Edit("Vi var på tur med en gjest. Kari var med.", erasesEarlier: true);
+        await AssertNameIsInNoTable();
+
+        await Post(way, $"{WithName} Kari var med. Takk til alle.");
+        await AssertNameIsInNoTable();
+        await Post(way, "Vi var på tur med noen. Kari var med. Takk til alle.");
+        Assert.Equal(path, $"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}");
+        var feed = await Gateway.Public.Get($"/feeds/centres/{Centre}.atom");
+        Assert.DoesNotContain(_name, Encoding.UTF8.GetString(feed.Body), StringComparison.Ordinal);
+
+        await Post(way, "Vi var på tur med noen. Takk til alle.");
+        await Gateway.Public.Get(path).IsStatus(410);
+        await AssertNameIsInNoTable();
+    }
+
+    [Fact]
+    public async Task a_mirror_that_erases_keeps_its_byline_and_its_corrections_but_not_its_link()
+    {
+        var address = $"/v1/external-updates/{Centre}/17";
+        var link = $"https://example.org/{Slug}";
+        object PostWith(string body) =>
+            new
+            {
+                texts = Texts(body),
+                originalUrl = link,
+                byline = "Ola",
+                eraseEarlier = true,
+            };
+        await Editor.Put(address, PostWith(WithName));
+        Assert.Equal(link, (await Editor.Put(address, PostWith(WithName))).Text("originalUrl"));
+
+        await Editor.Put(address, PostWith("Vi var på tur."));
+
+        var again = await Editor.Put(address, PostWith("Vi var på tur."));
+        Assert.Equal(("unchanged", "Ola"), (again.Text("result"), again.Text("byline")));
+        Assert.Single((await Editor.Get($"/v1/external-updates/{Centre}")).Items);
+        await AssertNameIsInNoTable();
+    }
+
+    [Fact]
+    public async Task a_source_no_longer_lists_the_erased_link_of_a_post_that_it_drops()
+    {
+        await Post("mirror", WithName);
+        await Post("source", WithName);
+        var health = await Editor.Get($"/v1/sources/{_source}/health");
+        Assert.Contains(_name, Encoding.UTF8.GetString(health.Body), StringComparison.Ordinal);
+
+        await Edit("Vi var på tur.", erasesEarlier: true);
+
+        await AssertNameIsInNoTable();
+        await Post("source", $"{WithName} Takk.");
+        await AssertNameIsInNoTable();
+    }
+
+    [Fact]
+    public async Task a_photo_that_a_mirror_removes_is_hidden_with_the_edited_post()
+    {
+        var address = $"/v1/external-updates/{Centre}/1";
+        var picture = await Editor.UploadPicture(Centre);
+        await Editor.Put(address, new { texts = Texts("Det var fnit."), picture });
+        var path = await Edit("Det var fint.");
+
+        await Editor.Put(address, new { texts = Texts("Det var fnit.") });
+
+        await Gateway.Public.Get(path).IsStatus(410);
+        await Gateway.Public.Get($"/v1/pictures/{picture}").IsStatus(404);
+        await Editor.Delete(address).IsStatus(204);
+        await Editor.Patch(path, new { comparedOriginal = 1 }, IfMatch.Any).IsProblem(409, "update.is_withdrawn");
+    }
+
+    [Fact]
+    public async Task a_change_to_summaries_hides_nothing_and_the_whole_post_is_compared_when_it_is_back()
+    {
+        var post = Site.Publish("Tur", $"<p>{WithName} Det var fnit.</p>");
+        await Poll();
+        var path = await Edit($"{WithName} Det var fint.");
+
+        Site.ApiFailure = "401 Unauthorized";
+        Site.GivesSummaries = true;
+        await Poll();
+        await Gateway.Public.Get(path).IsStatus(200);
+
+        post.Save("<p>Vi var på tur. Det var fnit.</p>");
+        Site.GivesSummaries = false;
+        await Poll();
+        await Gateway.Public.Get(path).IsStatus(410);
+    }
+
+    [Fact]
+    public async Task a_hidden_post_that_leaves_its_website_must_still_be_compared_when_it_returns()
+    {
+        var post = Site.Publish("Tur", $"<p>{WithName} Det var fnit.</p>");
+        await Poll();
+        var path = await Edit($"{WithName} Det var fint.");
+        Site.Publish("Dugnad");
+        post.IsInFeed = false;
+        post.Save("<p>Vi var på tur. Det var fnit.</p>");
+        await Poll();
+
+        post.IsPublic = false;
+        await Poll();
+        Assert.Empty(await ReadTaskTypes());
+        post.IsPublic = true;
+        await Poll();
+
+        await Gateway.Public.Get(path).IsStatus(410);
+        Assert.Equal([WaitingTypes.OriginalChanged], await ReadTaskTypes());
+    }
+
+    [Theory, InlineData("private"), InlineData("trash")]
+    public async Task a_repeated_export_withdraws_an_edited_post_and_removes_a_page(string status)
+    {
+        await Export(WithName, "publish", hasPage: true);
+        var path = await Edit($"{WithName} Det var fint.");
+
+        var report = await Export(WithName, status, hasPage: true);
+
+        await Gateway.Public.Get(path).IsStatus(410);
+        Assert.Equal(0, report.WronglyPublicTextCount);
+        Assert.Equal(2, report.SkippedItemLines.Count(it => it.EndsWith("withdrawn here", StringComparison.Ordinal)));
+        await Export(WithName, "publish", hasPage: true);
+        await Gateway.Public.Get(path).IsStatus(410);
+    }
+
+    private static object[] Texts(string body) => ExampleItems.InBokmal("Tur", body);
+
+    private async Task<string> Edit(string body, bool erasesEarlier = false)
+    {
+        var path = $"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}";
+        await Editor.Patch(path, new { texts = Texts(body), eraseEarlier = erasesEarlier }, IfMatch.Any).IsStatus(200);
+        return path;
+    }
+
+    private async Task Post(string way, string body)
+    {
+        var link = $"https://example.org/{Slug}";
+        switch (way)
+        {
+            case "source":
+                Serve(Feed(Named(link, Slug, "Tur", body)));
+                await Poll();
+                break;
+            case "mirror":
+                var address = $"/v1/external-updates/{Centre}/{Uri.EscapeDataString(link)}";
+                await Editor.Put(address, new { texts = Texts(body), originalUrl = link });
+                break;
+            default:
+                await Export(body, "publish");
+                break;
+        }
+    }
+
+    private async Task Poll()
+    {
+        _source ??= await RegisterSource(feed: null);
+        await PollSource(_source);
+    }
+
+    private Task<NetworkBackend.Silo.WordPress.WordPressReport> Export(string body, string status, bool hasPage = false)
+    {
+        WordPressFile site = new($"{Centre}.example");
+        site.Add("Tur", body, Slug, status: status);
+        if (hasPage)
+        {
+            site.Add("Våre verter", "Kari og Ola.", "verter", type: "page", status: status);
+        }
+
+        var file = site.Save(Databases.CreateFolder());
+        return NetworkSilo.ImportWordPress(Gateway.Services, new(file, null, Centre), (_, _) => { }, default);
+    }
+
+    private async Task<List<string>> ReadTaskTypes()
+    {
+        var tasks = await Editor.Get($"/v1/centres/{Centre}/waiting");
+        var types = tasks.Items.Select(it => it.GetProperty("type").GetString()!);
+        return [.. types.Where(it => it.StartsWith("update.", StringComparison.Ordinal))];
+    }
+
+    private async Task AssertNameIsInNoTable()
+    {
+        var tables = await EveryTable.ReadContents(Gateway.Services.GetRequiredService<IDatabase>());
+        Assert.Empty(tables.Where(it => it.Text.Contains(_name, StringComparison.Ordinal)).Select(it => it.Item1));
+    }
+}

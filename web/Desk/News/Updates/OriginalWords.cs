@@ -1,0 +1,66 @@
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Updates;
+
+/// <summary>The texts about an update's original, and about other updates with the same content.</summary>
+internal static class OriginalWords
+{
+    extension(DeskWords words)
+    {
+        public string OriginalHasLost => words[
+            "Saken er skjult, fordi ord eller et bilde som står her, er tatt bort på nettsiden deres. Noen kan ha bedt om det. Sammenlign, og ta bort det samme her.",
+            "Saka er skjult, fordi ord eller eit bilde som står her, er tekne bort på nettsida dykkar. Nokon kan ha bede om det. Samanlikn, og ta bort det same her.",
+            "This update is hidden because it has words or a photo that were removed from your website, perhaps at someone’s request. Compare the two and remove the same here."];
+        public string WordsNotInOriginal => words[
+            "Ord som står her, men mangler i originalen:",
+            "Ord som står her, men manglar i originalen:",
+            "Words that are here but missing from the original:"];
+        public string OriginalOnWebsite => words["Originalen nå", "Originalen no", "The original as it is now"];
+        public string UpdateAsStoredHere => words["Saken her", "Saka her", "The update on this site"];
+        public string OriginalIsPartial => words[
+            "Dere har slettet noe fra saken. Derfor viser vi bare ordene som står begge steder.",
+            "De har sletta noko frå saka. Difor viser vi berre orda som står begge stader.",
+            "Because you have erased something from this update, only the words that both have are shown."];
+        public string OriginalIsNotStored => words[
+            "Vi har ikke teksten lagret. Les den på nettsiden deres.",
+            "Vi har ikkje teksten lagra. Les han på nettsida dykkar.",
+            "We do not have a copy of it. Read it on your website."];
+        public string OpenOriginal => words["Åpne originalen", "Opne originalen", "Open the original"];
+        public string SaveAndShowAgain => words[
+            "Lagre og vis saken igjen", "Lagre og vis saka att", "Save and show it again"];
+        public string SaveAsDraftAgain => words[
+            "Lagre som utkast igjen", "Lagre som utkast att", "Save as a draft again"];
+        public string EditedUpdateIsHidden => words[
+            "Har dere rettet saken her, og tar bort ord fra den på nettsiden, blir den skjult til dere har sammenlignet de to.",
+            "Har de retta saka her, og tek bort ord frå henne på nettsida, blir ho skjult til de har samanlikna dei to.",
+            "If you edit an update here and later remove words from it on the website, it is hidden until you have compared the two."];
+
+        public string LinkIsErasedToo => words[
+            "Lenken til originalen blir også slettet, fordi den kan ha navnet i seg.",
+            "Lenka til originalen blir òg sletta, fordi ho kan ha namnet i seg.",
+            "The link to the original is erased too, as it may contain the name."];
+        public string SimilarUpdatesHeading => words[
+            "Saker med noe dere har slettet", "Saker med noko de har sletta", "Updates with something you erased"];
+        public string EraseSimilarToo => words[
+            "Skal disse sakene også slettes for godt?",
+            "Skal desse sakene òg slettast for godt?",
+            "Permanently erase these updates too?"];
+        public string SimilarUpdatesLead => words[
+            "De har eller har hatt samme tekst eller bilde. En av dem kan være en rettet kopi. Hele saken blir slettet hvis du krysser av.",
+            "Dei har eller har hatt same tekst eller bilde. Ei av dei kan vere ein retta kopi. Heile saka blir sletta om du kryssar av.",
+            "They have, or once had, the same text or photo. One may be a corrected copy. Ticking an update erases all of it."];
+        public string OpenSimilarUpdate => words["Se saken", "Sjå saka", "View update"];
+        public string EraseTickedAndKeepRest => words[
+            "Slett de avkryssede, og behold resten",
+            "Slett dei avkryssa, og behald resten",
+            "Erase ticked updates and keep the rest"];
+        public string ChooseAmongSimilar => words[
+            "Ingenting er lagret ennå. Andre saker har samme tekst eller bilde. Velg om de også skal slettes, og lagre igjen.",
+            "Ingenting er lagra enno. Andre saker har same tekst eller bilde. Vel om dei òg skal slettast, og lagre på nytt.",
+            "Nothing has been saved yet. Other updates have the same text or photo. Choose whether to erase them too, then save again."];
+        public string SimilarNeedErasure => words[
+            "Du har krysset av for å slette andre saker. Kryss av for å slette i denne også, eller ta bort de andre kryssene.",
+            "Du har kryssa av for å slette andre saker. Kryss av for å slette i denne òg, eller ta bort dei andre kryssa.",
+            "You have ticked other updates to erase. Tick the box to erase from this one too, or untick the others."];
+    }
+}
