@@ -17,7 +17,7 @@ internal static partial class GoldenAnswers
 
     // The days since something happened or until it does, when a key was used, a number for each request, sentences for
     // people (programs have a code beside them, or the type of an event), and where a page for people is. Its earlier
-    // address has the same page.
+    // address has the same page. The audit log shows events without their retired fields.
     private static readonly string[] changing =
     [
         "silentDays",
@@ -27,6 +27,7 @@ internal static partial class GoldenAnswers
         "detail",
         "sentence",
         "page",
+        .. RememberingEveryEvent.RetiredFields,
     ];
 
     // csharpier-ignore

@@ -16,6 +16,9 @@ public class RememberingEveryEvent
 {
     public static TheoryData<string> Versions => Release.Versions;
 
+    /// <summary>No rule reads these any more. They stay in the event log, which is never rewritten.</summary>
+    public static IReadOnlyCollection<string> RetiredFields { get; } = ["atDesk"];
+
     private static IReadOnlyCollection<string> Known { get; } =
     [.. Concepts.All.SelectMany(it => Concepts.EventNames(Concepts.Parts(it)[1]))];
 
@@ -36,9 +39,6 @@ public class RememberingEveryEvent
         "person.sign_in_address_confirmed",
         "person.sign_in_address_revoked",
     ];
-
-    /// <summary>No rule reads these any more. They stay in the event log, which is never rewritten.</summary>
-    private static readonly string[] retiredFields = ["atDesk"];
 
     [Fact]
     public async Task every_event_type_occurs_in_the_golden_data_of_some_release()
@@ -71,7 +71,7 @@ public class RememberingEveryEvent
                         stored.Type,
                         JsonNode.Parse(stored.Payload),
                         JsonNode.Parse(ReadAndWritten(stored.Type, stored.Payload)),
-                        ["textsHash", .. retiredFields]
+                        ["textsHash", .. RetiredFields]
                     )
                 )
                 .Distinct()
