@@ -77,8 +77,10 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
         ];
     }
 
-    /// <inheritdoc cref="IFeedQueries.CursorAt"/>
-    public async Task<UpdateCursor?> CursorAt(
+    /// <summary>
+    /// Converts a place in a feed, which cursors of selections were before 0.5.0; null if the feed has no such place.
+    /// </summary>
+    private async Task<UpdateCursor?> CursorAt(
         FeedId feed,
         Selection selection,
         long place,

@@ -1,5 +1,4 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 

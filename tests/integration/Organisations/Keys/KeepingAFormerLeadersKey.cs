@@ -206,10 +206,10 @@ public class KeepingAFormerLeadersKey(RunningGateway gateway) : IAsyncLifetime
         return gateway.Public.With(rotated.Text("key"));
     }
 
-    private async Task<string?[]> KeysToReplace(Client by)
+    private async Task<string[]> KeysToReplace(Client by)
     {
         var tasks = await by.Get($"/v1/centres/{_centre}/waiting").IsStatus(200);
-        return [.. tasks.Items.Where(IsAboutKey).Select(it => it.GetProperty("keyId").GetString())];
+        return [.. tasks.Items.Where(IsAboutKey).Select(it => it.GetProperty("keyId").GetString()!)];
 
         static bool IsAboutKey(JsonElement task) => task.GetProperty("type").GetString() == "key.needs_replacement";
     }

@@ -1,5 +1,4 @@
 using NetworkBackend.Changes;
-using NetworkBackend.Feeds;
 using NetworkBackend.Tests.Simulation.Time;
 
 namespace NetworkBackend.Tests.Changes;
