@@ -1,5 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Start;
