@@ -33,6 +33,9 @@ internal sealed class Authors(RunningGateway gateway, SmallNetwork network, Visi
     /// <summary>The addresses of the marked photos' pixels, which cannot hold a word.</summary>
     public List<(string Place, string Address)> MarkedPhotos { get; } = [];
 
+    /// <summary>Where the API describes the uploads.</summary>
+    public List<string> MediaAddresses { get; } = [];
+
     public static async Task<Authors> Start(RunningGateway gateway)
     {
         var network = await SmallNetwork.Start(gateway);
@@ -62,7 +65,7 @@ internal sealed class Authors(RunningGateway gateway, SmallNetwork network, Visi
     public async Task<string> UploadMarkedPhoto(string place, string? owner = null)
     {
         var id = await UploadPhoto(Mark(place), owner);
-        Routes.Ids.Add(id);
+        MediaAddresses.Add($"/v1/pictures/{id}");
         MarkedPhotos.Add((place, $"/pictures/{id}-480.jpg"));
         return id;
     }
@@ -73,7 +76,7 @@ internal sealed class Authors(RunningGateway gateway, SmallNetwork network, Visi
         var path = $"/v1/files?owner={Centre}&name={Uri.EscapeDataString(words)}.pdf{query}";
         ByteArrayContent file = new(Pdf(words));
         var stored = await Program.Send("POST", path, file, ("Content-Type", "application/pdf")).IsStatus(201);
-        Routes.Ids.Add(stored.Text("id"));
+        MediaAddresses.Add($"/v1/files/{stored.Text("id")}");
         return stored.Text("id");
     }
 

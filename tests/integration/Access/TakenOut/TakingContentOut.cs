@@ -13,7 +13,7 @@ namespace NetworkBackend.Tests.Access.TakenOut;
 /// </list>
 /// </remarks>
 [Trait("Size", "rest")]
-public sealed partial class TakingContentOut(RunningGateway gateway) : IClassFixture<RunningGateway>
+public sealed partial class TakingContentOut(CrawledGateway gateway) : IClassFixture<CrawledGateway>
 {
     /// <summary>No kind has more than six removals, so the long run tries them all.</summary>
     public static TheoryData<int> Rounds => [.. Enumerable.Range(0, Trials.Size(1, 6, 36))];
@@ -154,6 +154,7 @@ public sealed partial class TakingContentOut(RunningGateway gateway) : IClassFix
         [
             .. saved,
             .. authors.Routes.AddressesOf(it => !it.StartsWith("/desk/", StringComparison.Ordinal)),
+            .. authors.MediaAddresses,
             .. authors.MarkedPhotos.Select(it => it.Address),
             .. export.Items.Select(it => it.GetProperty("address").GetString()!),
             $"/v1/search?q={Authors.Clean}",

@@ -42,6 +42,7 @@ internal sealed class Reachable
         "DeadlineTimer",
         "ActivityOutbox",
         "SubmissionOutbox",
+        "CentreGrain.LeaveComingActivities",
         "IIntakeGrain.LookForTwins",
         nameof(RefusalProblems),
         "OutagePages.GetLivePageUnlessOutage",
