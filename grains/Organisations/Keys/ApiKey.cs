@@ -206,6 +206,7 @@ internal sealed record ApiKey
             null => KeyRefusals.NotFound,
             _ when !MayRevoke(by) && !IsCallersOwnSessionOrPasskey(by) => KeyRefusals.NotFound,
             _ when Revoked is not null => Decision.AlreadySo,
+            _ when by.HasKeyOfFormerLeader => KeyRefusals.OfFormerLeader,
             _ => new KeyRevoked(now),
         };
 

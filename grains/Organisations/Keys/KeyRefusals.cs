@@ -18,7 +18,7 @@ internal static class KeyRefusals
         "A key with scopes can only issue keys with a subset of its scopes. Name some of them, or use a key without scopes.");
     public static Refusal OfFormerLeader { get; } = new(
         RefusalKind.Forbidden, "key.former_leader",
-        "The leader who made your key no longer leads the organisation, so the key can give nobody access. Ask a leader to replace it.");
+        "The leader who made your key no longer leads the organisation, so the key cannot change who has access. Ask a leader to replace it.");
     public static Refusal Ended { get; } = new(
         RefusalKind.Conflict, "key.ended", "The key was revoked, has expired or was rotated earlier, so it cannot be rotated now. Issue a new one.");
     public static Refusal Rotated { get; } = new(

@@ -196,7 +196,7 @@ internal sealed record Person
         {
             _ when !by.MayLead(organisation) => PersonRefusals.NotTheirLeader,
             false => PersonRefusals.NotFound,
-            _ when by.HasKeyOfFormerLeader && role > RoleFor(organisation) => KeyRefusals.OfFormerLeader,
+            _ when by.HasKeyOfFormerLeader && role != RoleFor(organisation) => KeyRefusals.OfFormerLeader,
             _ when !by.IsOperator
                     && role > RoleFor(organisation)
                     && NeedsOperatorToGrantRole(organisation, context.HasOperatorKey) => RoleFor(organisation)
@@ -220,6 +220,7 @@ internal sealed record Person
             _ when !by.MayLead(organisation) => PersonRefusals.NotTheirLeader,
             false => PersonRefusals.NotFound,
             _ when RoleFor(organisation) == Role.None => Decision.AlreadySo,
+            _ when by.HasKeyOfFormerLeader => KeyRefusals.OfFormerLeader,
             _ => new AuthorityRevoked(organisation),
         };
 
@@ -248,6 +249,7 @@ internal sealed record Person
             _ when by.Person == id && !IsSelfOrOperator(by, id, operates) => PersonRefusals.ActsElsewhere,
             _ when IsErased => PersonRefusals.Erased,
             _ when WasSignedOutMeanwhile(by, id) => PersonRefusals.NotTheirOwnKey,
+            _ when by.HasKeyOfFormerLeader => KeyRefusals.OfFormerLeader,
             _ when linked is not null && (linked.Person != id || !HasIdentity(issuer)) => PersonRefusals.IdentityTaken,
             _ when linked?.CountsFor(by.Organisation) == true => Decision.AlreadySo,
             _ when !by.IsOperator && Identities.Any(it => it.Issuer == issuer && it.With == by.Key) =>

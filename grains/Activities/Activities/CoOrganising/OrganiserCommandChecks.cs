@@ -1,5 +1,6 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
+using NetworkBackend.Keys;
 using NetworkBackend.Networks;
 using NetworkBackend.Updates;
 
@@ -29,6 +30,13 @@ internal sealed record OrganiserCommandChecks(
         DateTimeOffset now
     )
     {
+        // An organiser reads the participants, and the former leader may work there now.
+        var invitesOrganiser = decision.Events.Any(it => it is OrganisersInvited { Centres.IsEmpty: false });
+        if (By.HasKeyOfFormerLeader && invitesOrganiser)
+        {
+            return KeyRefusals.OfFormerLeader;
+        }
+
         if (ClosedOrganisers.MustLeaveBefore(activity, decision.Events, now))
         {
             decision = activity.WithdrawClosedOrganisers(decision, ClosedCentreIds);

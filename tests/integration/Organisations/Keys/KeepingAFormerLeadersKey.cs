@@ -122,6 +122,34 @@ public class KeepingAFormerLeadersKey(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task the_key_cannot_remove_the_other_leaders_or_their_keys()
+    {
+        var key = await Issue(_leaving, "leader");
+        var other = KeyId.In((await Issue(_staying, "editor")).Key!);
+        var colleague = $"/v1/centres/{_centre}/staff/{(await _staying.Get("/v1/keys/current")).Text("person")}";
+
+        await RemoveLeader();
+
+        await key.Delete($"/v1/keys/{other}").IsProblem(403, "key.former_leader");
+        await key.Put(colleague, new { role = "reader" }).IsProblem(403, "key.former_leader");
+        await key.Delete(colleague).IsProblem(403, "key.former_leader");
+    }
+
+    [Fact]
+    public async Task the_key_edits_an_activity_but_cannot_invite_another_centre_to_its_participants()
+    {
+        var key = await Issue(_leaving, "editor");
+        var activity = _participants.Replace("/registrations", "", StringComparison.Ordinal);
+        var invitation = new { organisers = new[] { await gateway.CreateCentre() } };
+
+        await RemoveLeader();
+
+        await key.Patch(activity, invitation, IfMatch.Any).IsProblem(403, "key.former_leader");
+        await key.Patch(activity, new { summary = "Ta med sko." }, IfMatch.Any).IsStatus(200);
+        await _staying.Patch(activity, invitation, IfMatch.Any).IsStatus(200);
+    }
+
+    [Fact]
     public async Task a_door_link_that_the_key_made_ends()
     {
         var key = await Issue(_leaving, "editor");
@@ -151,6 +179,7 @@ public class KeepingAFormerLeadersKey(RunningGateway gateway) : IAsyncLifetime
         leader.Shows("Bytt API-nøkkelen som en tidligere leder har laget");
         await leader.Follow("Skjema");
         leader.Shows("Da kan det lese deltakerlister igjen");
+        leader.Shows("Ble laget for:");
         leader.ShowsNo("Kan lese deltakerlister");
         await leader.Press("Bytt nøkkel");
 

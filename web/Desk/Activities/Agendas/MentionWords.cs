@@ -22,6 +22,7 @@ internal static class MentionWords
             "Senteret som har huset, har sagt nei. Folk blir bedt om å ringe først til dere velger et annet sted, eller senteret sier ja.",
             "Senteret som har huset, har sagt nei. Folk blir bedne om å ringje først til de vel ein annan stad, eller senteret seier ja.",
             "The host centre has declined. We will ask people to call first until it accepts or you choose another venue."];
+        public string HaveClosedDown => words["Er lagt ned:", "Er lagt ned:", "Closed down:"];
         public string HaveSaidNo => words["Har sagt nei:", "Har sagt nei:", "Declined:"];
         public string DaysHaveChanged => words[
             "Dette er endret siden dere ble spurt. Nå gjelder:",

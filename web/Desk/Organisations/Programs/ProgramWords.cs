@@ -112,6 +112,7 @@ internal static class ProgramWords
             "Kan ikke lese deltakerlister.",
             "Kan ikkje lese deltakarlister.",
             "Cannot see participant lists."];
+        public string KeyWasMadeFor => words["Ble laget for:", "Vart laga for:", "Originally created for:"];
         public string MadeByFormerLeader => words[
             "En tidligere leder har laget nøkkelen, og kan ha en kopi.",
             "Ein tidlegare leiar har laga nøkkelen, og kan ha ein kopi.",
