@@ -43,6 +43,17 @@ internal sealed class ImportHistory(
         CancellationToken cancellation
     ) => posts.CopiesByDerivedId(owner, derived, cancellation);
 
+    /// <summary>The update that stands for a post, also if a source or a mirror has brought it; null if none does.</summary>
+    public async Task<UpdateId?> FindUpdateOfPost(
+        OrganisationId owner,
+        OriginalPost post,
+        CancellationToken cancellation
+    )
+    {
+        var match = await posts.FindMatchingUpdate(owner, post, PostWriter.Export, cancellation);
+        return match.MatchedCopy?.Id;
+    }
+
     /// <summary>True if a path is that of an update whose link to its original, or whole text, is erased.</summary>
     public async Task<bool> IsLinkErased(string path, CancellationToken cancellation)
     {

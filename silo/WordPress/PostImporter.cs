@@ -47,10 +47,7 @@ internal sealed class PostImporter(
         }
 
         var id = await ResolveUpdateId(text.Item, cancellation);
-        OriginalPost original = new(id, text.Item.Url, text.Title, text.Item.PublishedAt)
-        {
-            Texts = [new(text.Language, text.Title, text.CleanedText.Markdown)],
-        };
+        var original = OriginalOf(text, id);
         var keptUpdate = await grains.Intake(centre).ReconcileExport(original, cancellation);
         var updates = await history.FindCopiesOfPost(centre, id, cancellation);
         var update = updates.LastOrDefault();
@@ -145,11 +142,11 @@ internal sealed class PostImporter(
     }
 
     /// <summary>Withdraws the update of a post that is no longer public. True if this import has done so.</summary>
-    public async Task<bool> Withdraw(WordPressItem post, CancellationToken cancellation) =>
+    public async Task<bool> Withdraw(ImportedText post, CancellationToken cancellation) =>
         await grains.Update(await FindUpdateId(post, cancellation)).WithdrawPrivatePost(cancellation);
 
-    /// <summary>Returns where an earlier import published a post; null if it is not there.</summary>
-    public async Task<string?> FindPublishedPath(WordPressItem post, CancellationToken cancellation)
+    /// <summary>Returns where a post is published here; null if it is not there.</summary>
+    public async Task<string?> FindPublishedPath(ImportedText post, CancellationToken cancellation)
     {
         var id = await FindUpdateId(post, cancellation);
         return (await grains.Update(id).Get(Caller.Public, cancellation)).Succeeded ? PublicPathOf(id) : null;
@@ -157,11 +154,28 @@ internal sealed class PostImporter(
 
     private static string PublicPathOf(UpdateId id) => $"/nyheter/{id}";
 
-    private async Task<UpdateId> FindUpdateId(WordPressItem post, CancellationToken cancellation)
+    private static OriginalPost OriginalOf(ImportedText text, UpdateId id) =>
+        new(id, text.Item.Url, text.Title, text.Item.PublishedAt)
+        {
+            Texts = [new(text.Language, text.Title, text.CleanedText.Markdown)],
+        };
+
+    private async Task<UpdateId> FindUpdateId(ImportedText post, CancellationToken cancellation)
     {
-        var id = await ResolveUpdateId(post, cancellation);
-        var copies = site.OwnerOf(post) is { } owner ? await history.FindCopiesOfPost(owner, id, cancellation) : [];
-        return copies.LastOrDefault()?.Id ?? id;
+        var id = await ResolveUpdateId(post.Item, cancellation);
+        if (site.OwnerOf(post.Item) is not { } owner)
+        {
+            return id;
+        }
+
+        if (await history.FindCopiesOfPost(owner, id, cancellation) is [.., var imported])
+        {
+            return imported.Id;
+        }
+
+        // An old file has drafts that were published since, and that a source or a mirror has then brought.
+        var isUnfinished = post.Item.Status is "draft" or "auto-draft" or "pending" or "future";
+        return isUnfinished ? id : await history.FindUpdateOfPost(owner, OriginalOf(post, id), cancellation) ?? id;
     }
 
     /// <summary>

@@ -156,13 +156,13 @@ internal sealed class WordPressImport(
             {
                 _ when RestrictionOf(text, site) is null => false,
                 "page" => await pages.Remove(item, token),
-                "post" => await posts.Withdraw(item, token),
+                "post" => await posts.Withdraw(text, token),
                 _ => false,
             };
             var copy = item.Type switch
             {
                 "page" => await pages.FindPublishedPath(item, token),
-                "post" => await posts.FindPublishedPath(item, token),
+                "post" => await posts.FindPublishedPath(text, token),
                 _ => null,
             };
             if (copy is null)

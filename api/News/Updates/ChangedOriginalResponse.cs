@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Updates;
@@ -10,6 +11,7 @@ namespace NetworkBackend.Api.Updates;
 /// <param name="Byline">Who wrote it.</param>
 /// <param name="Partial">True if the texts have only words that the update has too, because others were erased.</param>
 /// <param name="MissingWords">The words that the update has more often than the original.</param>
+/// <param name="MissingPictures">The pictures that the update has, and the original lacks.</param>
 internal sealed record ChangedOriginalResponse(
     int Number,
     ImmutableArray<TextResponse> Texts,
@@ -17,7 +19,8 @@ internal sealed record ChangedOriginalResponse(
         ImmutableArray<UpdatePictureRecord>? Pictures,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Byline,
     bool Partial,
-    ImmutableArray<string> MissingWords
+    ImmutableArray<string> MissingWords,
+    ImmutableArray<PictureId> MissingPictures
 )
 {
     public static ChangedOriginalResponse From(ChangedOriginal original) =>
@@ -27,6 +30,7 @@ internal sealed record ChangedOriginalResponse(
             UpdatePictureRecord.AllOf(original.Content),
             original.Content.Byline,
             original.IsPartial,
-            original.MissingWords
+            original.MissingWords,
+            original.MissingPictures
         );
 }

@@ -92,8 +92,25 @@ internal static class UpdateViews
             cancellation
         );
         var compared = update.OriginalToCompare?.Writer == PostWriter.Source ? PostWords.ContentOf(shown.Texts) : shown;
-        var missing = original.Texts.IsEmpty ? [] : PostWords.ListMissingWords(compared, original);
-        return new(update.ComparisonNumber, original, IsPartial: update.HasErasedAnything, missing);
+        if (original.Texts.IsEmpty)
+        {
+            return new(
+                update.ComparisonNumber,
+                original,
+                update.HasErasedAnything,
+                MissingWords: [],
+                MissingPictures: []
+            );
+        }
+
+        var missingPictures = compared.Pictures.Select(it => it.Id).Except(original.Pictures.Select(it => it.Id));
+        return new(
+            update.ComparisonNumber,
+            original,
+            IsPartial: update.HasErasedAnything,
+            PostWords.ListMissingWords(compared, original),
+            [.. missingPictures]
+        );
     }
 
     /// <summary>The invited centres. What they wrote is for the owner and for themselves.</summary>

@@ -1,3 +1,5 @@
+using NetworkBackend.Pictures;
+
 namespace NetworkBackend.Updates;
 
 /// <summary>The original of an update that is hidden until staff have compared the two.</summary>
@@ -11,12 +13,14 @@ namespace NetworkBackend.Updates;
 /// words that both share.
 /// </param>
 /// <param name="MissingWords">The words that the update has more often than its original, in their order.</param>
+/// <param name="MissingPictures">The pictures that the update has, and its original lacks.</param>
 [GenerateSerializer, Immutable, Alias("changed-original")]
 public sealed partial record ChangedOriginal(
     int Number,
     UpdateContent Content,
     bool IsPartial,
-    ImmutableArray<string> MissingWords
+    ImmutableArray<string> MissingWords,
+    ImmutableArray<PictureId> MissingPictures
 );
 
 /// <summary>How a source has read an item. A change of that is no change on the website.</summary>

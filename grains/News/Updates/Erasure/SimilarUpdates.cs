@@ -81,12 +81,14 @@ internal sealed class SimilarUpdates(IReadModel readModel, UpdateLookup lookup) 
             SELECT DISTINCT u.id AS id FROM update_row u
             JOIN content c ON c.stream = 'update/u:' || u.id AND NOT c.redacted AND c.title <> ''
             JOIN content own ON own.stream = @p2 AND NOT own.redacted
-              AND (own.hash = c.hash OR (own.body <> '' AND own.body = c.body))
+              AND (own.hash = c.hash OR (own.body <> '' AND rtrim(own.body, @p3) = rtrim(c.body, @p3)))
             WHERE u.owner = @p0 AND u.id <> @p1 AND own.title <> ''
               AND own.body NOT LIKE '{Attachments.Pattern}' AND own.body NOT LIKE '{GalleryTexts.Pattern}'
               AND own.hash IN
             """;
-        return QueryInChunks(Query, hashes, ReadId, [owner.Value, update.Value, $"update/u:{update}"], cancellation);
+        const string Blanks = " \t\r\n";
+        object?[] parameters = [owner.Value, update.Value, $"update/u:{update}", Blanks];
+        return QueryInChunks(Query, hashes, ReadId, parameters, cancellation);
     }
 
     private async Task<List<UpdateId>> FindByPhoto(

@@ -27,12 +27,17 @@ internal static partial class OriginalLinks
             || links.Any(it => Uri.UnescapeDataString(it).Contains(id, StringComparison.OrdinalIgnoreCase));
     }
 
-    /// <summary>True if an address has a word that the update does not show, which can be an erased name.</summary>
+    /// <summary>True if an address's slug has a word that the update does not show, which can be an erased name.</summary>
     public static bool HasHiddenWord(string address, UpdateContent shown)
     {
         var path = HttpUrl.IsValid(address) ? new Uri(address).PathAndQuery : address;
-        var words = DigitsPattern().Replace(Uri.UnescapeDataString(path), " ");
-        return !PostWords.HasAllWordsOf(words, shown);
+        var withoutDigits = DigitsPattern().Replace(Uri.UnescapeDataString(path), " ");
+        var slug = withoutDigits.Split('/').LastOrDefault(it => it.Any(char.IsLetter)) ?? "";
+        var shownWords = PostWords.WordsOf(shown).Select(AsInSlug);
+        return PostWords.WordsOf(slug).Select(AsInSlug).Except(shownWords).Any();
+
+        static string AsInSlug(string word) =>
+            word.ToLowerInvariant().Replace("æ", "ae", StringComparison.Ordinal).Replace('ø', 'o').Replace('å', 'a');
     }
 
     /// <summary>

@@ -74,6 +74,9 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
         }
         else
         {
+            // An erased picture can keep its place in the update, and the website can no longer send it.
+            var erased = await lookup.MissingPictures(update.Owner, shown.Pictures.Select(it => it.Id), cancellation);
+            shown = shown.WithPictures(shown.Pictures.ExceptBy(erased, it => it.Id));
             current = current with { Content = await WithIdsOfShownPictures(current.Content, shown, cancellation) };
         }
 

@@ -25,15 +25,16 @@ internal static partial class PostWords
             );
     }
 
-    public static bool HasAllWordsOf(string passage, UpdateContent content) =>
-        WordsOf(passage).All(CountWords(content).ContainsKey);
+    public static IEnumerable<string> WordsOf(UpdateContent content) => PassagesOf(content).SelectMany(WordsOf);
+
+    public static IEnumerable<string> WordsOf(string passage) => WordPattern().Matches(passage).Select(it => it.Value);
 
     /// <inheritdoc cref="ChangedOriginal.MissingWords"/>
     public static ImmutableArray<string> ListMissingWords(UpdateContent shown, UpdateContent original)
     {
         var shownCounts = CountWords(shown);
         var originalCounts = CountWords(original);
-        var words = PassagesOf(shown).SelectMany(WordsOf).Distinct(StringComparer.OrdinalIgnoreCase);
+        var words = WordsOf(shown).Distinct(StringComparer.OrdinalIgnoreCase);
         return [.. words.Where(it => shownCounts[it] > originalCounts.GetValueOrDefault(it))];
     }
 
@@ -93,8 +94,7 @@ internal static partial class PostWords
         new(texts, Topics: [], Tags: [], Networks: []);
 
     private static Dictionary<string, int> CountWords(UpdateContent content) =>
-        PassagesOf(content)
-            .SelectMany(WordsOf)
+        WordsOf(content)
             .CountBy(it => it, StringComparer.OrdinalIgnoreCase)
             .ToDictionary(StringComparer.OrdinalIgnoreCase);
 
@@ -112,8 +112,6 @@ internal static partial class PostWords
     }
 
     private static string PlainBodyOf(UpdateText text) => StoredTextFactory.ToPlainText(text.Body);
-
-    private static IEnumerable<string> WordsOf(string passage) => WordPattern().Matches(passage).Select(it => it.Value);
 
     [GeneratedRegex(@"\p{L}[\p{L}\p{Mn}]*|\d+")]
     private static partial Regex WordPattern();

@@ -151,6 +151,48 @@ public sealed class ChangingAnEditedOriginal(RunningGateway gateway) : NewsFromS
     }
 
     [Fact]
+    public async Task the_comparison_shows_staff_which_photo_the_original_has_lost()
+    {
+        var address = $"/v1/external-updates/{Centre}/1";
+        var picture = await Editor.UploadPicture(Centre);
+        await Editor.Put(address, new { texts = Texts("Det var fnit."), picture });
+        var path = await Edit("Det var fint.");
+
+        await Editor.Put(address, new { texts = Texts("Det var fnit.") });
+
+        var original = (await Editor.Get(path)).Json.GetProperty("changedOriginal");
+        Assert.Equal(picture, Assert.Single(original.GetProperty("missingPictures").EnumerateArray()).GetString());
+        using var staff = await Visitor.SignInAt(Gateway, Centre);
+        await staff.Follow("Se gjennom");
+        staff.Shows("Bilder som står her, men mangler i originalen:");
+    }
+
+    [Fact]
+    public async Task a_photo_that_staff_have_erased_is_no_loss_on_the_website()
+    {
+        var address = $"/v1/external-updates/{Centre}/1";
+        var picture = await Editor.UploadPicture(Centre);
+        await Editor.Put(address, new { texts = Texts("Det var fnit."), picture });
+        var path = await Edit("Det var fint.");
+        await Editor.Delete($"/v1/pictures/{picture}").IsStatus(204);
+
+        await Editor.Put(address, new { texts = Texts("Det var fnit.") });
+
+        await Gateway.Public.Get(path).IsStatus(200);
+    }
+
+    [Theory, InlineData("private", 410), InlineData("trash", 410), InlineData("draft", 200)]
+    public async Task an_export_withdraws_a_mirrored_post_unless_it_may_be_older(string status, int expected)
+    {
+        var post = new { texts = Texts(WithName), originalUrl = $"https://{Centre}.example/2023/05/{Slug}/" };
+        var mirrored = await Editor.Put($"/v1/external-updates/{Centre}/17", post).IsStatus(201);
+
+        await Export(WithName, status);
+
+        await Gateway.Public.Get($"/v1/updates/{mirrored.Text("id")}").IsStatus(expected);
+    }
+
+    [Fact]
     public async Task a_change_to_summaries_hides_nothing_and_the_whole_post_is_compared_when_it_is_back()
     {
         var post = Site.Publish("Tur", $"<p>{WithName} Det var fnit.</p>");

@@ -62,7 +62,7 @@ public sealed class ErasingSimilarUpdates(RunningGateway gateway) : NewsFromSour
     public async Task a_programs_erasure_makes_a_task_without_words_that_staff_can_end()
     {
         var original = await Create("Min vei", WithName);
-        var copy = await Create("Min vei", WithName);
+        var copy = await Create("Min vei", $"{WithName}\n");
 
         var erased = await Editor.Post($"/v1/updates/{original}/redactions", new { revision = 1, reason = "Et navn" });
 

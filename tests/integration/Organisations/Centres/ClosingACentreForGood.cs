@@ -141,6 +141,8 @@ public class ClosingACentreForGood(RunningGateway gateway)
         await Waiting.Until(async () => (await former.Get($"{path}/registrations")).Status == 403);
         var tasks = await editor.Get($"/v1/centres/{owner}/waiting");
         Assert.Contains(tasks.Items, it => it.GetProperty("type").GetString() == "activity.reshaped");
+        using var staff = await Visitor.SignInAt(gateway, owner);
+        staff.Shows("Er lagt ned:");
         await gateway.Operator.Post($"/v1/centres/{closed}/reopen", null, IfMatch.Any).IsStatus(200);
         await former.Post($"{path}/organisers/{closed}/accept", null).IsStatus(409);
         await former.Get($"{path}/registrations").IsProblem(403, "registration.not_organiser");

@@ -118,6 +118,7 @@ public class ComparingWithTheOriginal
         Assert.Equal(isAddress, OriginalLinks.IsAddress(id, ["https://senteret.example/2017/torunn-er-rusfri/"]));
 
     [Theory, InlineData("tur-til-fjells-2", false), InlineData("https://senteret.example/2017/tur-med-kari/", true)]
+    [InlineData("https://senteret.example/aktuelt/vi-var-pa-tur/", false), InlineData("kari/17", true)]
     public void an_address_can_hold_an_erased_name_only_in_a_word_that_is_not_shown(string address, bool hasHidden) =>
         Assert.Equal(hasHidden, OriginalLinks.HasHiddenWord(address, Post(Edited)));
 

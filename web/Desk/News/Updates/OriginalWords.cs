@@ -15,6 +15,10 @@ internal static class OriginalWords
             "Ord som står her, men mangler i originalen:",
             "Ord som står her, men manglar i originalen:",
             "Words that are here but missing from the original:"];
+        public string PicturesNotInOriginal => words[
+            "Bilder som står her, men mangler i originalen:",
+            "Bilde som står her, men manglar i originalen:",
+            "Photos that are here but missing from the original:"];
         public string OriginalOnWebsite => words["Originalen nå", "Originalen no", "The original as it is now"];
         public string UpdateAsStoredHere => words["Saken her", "Saka her", "The update on this site"];
         public string OriginalIsPartial => words[
@@ -39,6 +43,10 @@ internal static class OriginalWords
             "Lenken til originalen blir også slettet, fordi den kan ha navnet i seg.",
             "Lenka til originalen blir òg sletta, fordi ho kan ha namnet i seg.",
             "The link to the original is erased too, as it may contain the name."];
+        public string OpenErasedUpdate => words[
+            "Åpne saken det ble slettet fra",
+            "Opne saka det vart sletta frå",
+            "Open the update it was erased from"];
         public string SimilarUpdatesHeading => words[
             "Saker med noe dere har slettet", "Saker med noko de har sletta", "Updates with something you erased"];
         public string EraseSimilarToo => words[
