@@ -31,7 +31,6 @@ internal static class ApiReferenceChapterGroups
             "Consultations",
             "Signing",
             "The centres' verdicts on a joint response, and the check for personal data.",
-            "/freeze",
             "/signing",
             "/reopen",
             "/verdicts",

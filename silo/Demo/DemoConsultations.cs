@@ -77,7 +77,6 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
                 cancellation
             )
         );
-        DemoSteps.ThrowIfRefused(await grain.Open(DemoSteps.CommandFor("open", consultation.Id), cancellation));
         NewResponse response = new(
             lead,
             centres,
@@ -91,7 +90,6 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             SectionsOf(demo, consultation)
         )
         {
-            LeadFinishes = !consultation.IsSubmitted,
             Asks = consultation.Signing,
             IsLeadsDraft = consultation.Signing,
         };
@@ -100,7 +98,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         );
         await (
             consultation.IsSubmitted
-                ? FreezeAndCollectSignatures(consultation, centres, cancellation)
+                ? CollectSignatures(consultation, centres, cancellation)
                 : Discuss(consultation, cancellation)
         );
     }
@@ -195,19 +193,16 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             By = new(Person: null, new(centre), Role.Editor, Scopes: [], Key: null),
         };
 
-    private async Task FreezeAndCollectSignatures(
+    private async Task CollectSignatures(
         DemoFile.Consultation consultation,
         ImmutableArray<OrganisationId> signers,
         CancellationToken cancellation
     )
     {
         var grain = GrainOf(consultation);
-        DemoSteps.ThrowIfRefused(
-            await grain.FreezeDraft(DemoSteps.CommandFor("freeze", consultation.Id), cancellation)
-        );
         var signing = await grain.RequestSignatures(
             DemoSteps.CommandFor("signing", consultation.Id),
-            new ReplyDate(Day: null),
+            new SigningRequest(Confirmed: []),
             cancellation
         );
         DemoSteps.ThrowIfRefused(signing);

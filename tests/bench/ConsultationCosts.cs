@@ -16,6 +16,7 @@ internal sealed class ConsultationCosts(Costing costing, string body)
         await costing.Measure("register a consultation", Discover);
         await costing.Measure("open it", i => Act(i, "kbt", "/open"));
         await costing.Measure("begin its response of 3 × 750 characters", Begin);
+        await costing.RunUnmeasured(i => Act(i, "kbt", "/response/reopen", new { reason = "Et utkast" }));
         await costing.Measure("edit a section", i =>
             costing.Send(
                 HttpMethod.Put,
@@ -28,7 +29,6 @@ internal sealed class ConsultationCosts(Costing costing, string body)
         await costing.Measure("comment on it", i =>
             Act(i, "sagatun", "/response/sections/1/comments", new { text = "Dette er vi enige i." })
         );
-        await costing.Measure("freeze the text", i => Act(i, "kbt", "/response/freeze"));
         await costing.Measure("start signing", Sign);
         await costing.Measure("sign it", i => Judge(i, centres[0]));
         await costing.RunUnmeasured(i => Judge(i, centres[1]));

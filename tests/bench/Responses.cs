@@ -84,9 +84,8 @@ internal static class Responses
     {
         using var silo = await RunningSilo.Start(folder, database);
         var grain = silo.Grains.Consultation(large.Id);
-        Done(await grain.FreezeDraft(Does(), none));
         await Alone("start of signing", kind, () =>
-            Done(grain.RequestSignatures(Does(), new ReplyDate(Day: null), none))
+            Done(grain.RequestSignatures(Does(), new SigningRequest(Confirmed: []), none))
         );
         var read = (await grain.Response(by, none))
             .Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))

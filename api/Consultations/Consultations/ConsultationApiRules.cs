@@ -12,8 +12,8 @@ internal static class ConsultationApiRules
             it. Unless it is an op-ed, it is public at once. Check first whether it already exists, with
             `GET /v1/consultations?url=` or `?reference=`.
 
-            A consultation goes through the states `discovered` → `open` → `closed`. Starting a response with
-            `leadFinishes` opens it, and it closes at its `deadline`. Its owner, or the centre that leads the response,
+            A consultation goes through the states `discovered` → `open` → `closed`. Starting a response
+            opens it, and it closes at its `deadline`. Its owner, or the centre that leads the response,
             can also change the state with `POST …/open` and `…/close`.
 
             Lists, feeds and the search can filter by `network` and `topics`. The update that announces the submitted
@@ -26,8 +26,7 @@ internal static class ConsultationApiRules
             [ConsultationOperations.BeginResponse],
             """
             Starts the response that the `lead` and the organisations in `centres` (the parties) write and sign. Despite
-            its name, that field also accepts member organisations. Everybody else gets `404` for the response. Send
-            `leadFinishes: true`, as the desk does, unless you want separate periods for drafting, comments and signing.
+            its name, that field also accepts member organisations. Everybody else gets `404` for the response.
             """
         );
 
@@ -95,7 +94,7 @@ internal static class ConsultationApiRules
 
             **With `to`**, a new thread waits for that party and the lead, and not for the section's contributors.
 
-            **With `toAll`**, the lead sends a message, also while a plan takes no comments. The others get the notice
+            **With `toAll`**, the lead sends a message. The others get the notice
             `response.message`. The next message or request replaces it, so send a covering note *after* your request,
             with `partOfRequest`. A reply to a message starts a new thread with the lead.
             """
@@ -143,7 +142,7 @@ internal static class ConsultationApiRules
                 ConsultationOperations.AcceptRewordedAmendment,
             ],
             """
-            **Corrections with `leadFinishes`.** Once the parties have been asked, only the lead writes sections or accepts
+            **Corrections.** Once the parties have been asked, only the lead writes sections or accepts
             amendments. Every party that has answered is then asked again, including those that said no. The same happens
             after a new `title` or `issuer`, or a replaced `reference`, which the lead can correct as long as the text.
             These parties get a task, even after the deadline, and an e-mail at once unless they have turned e-mail off.
@@ -166,7 +165,7 @@ internal static class ConsultationApiRules
         new(
             [ConsultationOperations.PutVerdict],
             """
-            - If the response is reopened and a section changes, signatures that cover that section lapse (no longer count):
+            - If a section changes, signatures that cover that section lapse (no longer count):
               `lapsedSections` lists the changed sections, and `…/verdicts/{centre}/difference` shows the changes. The
               signature is valid again when the centre signs the new text, or the section is changed back to the signed
               text.
@@ -174,7 +173,6 @@ internal static class ConsultationApiRules
               lapses on all sections, and must be given again. Filling in an empty `reference` asks nobody again. Send
               `title` and `issuer` with the verdict to be sure that they are what the leader read.
             - `sign-except` with `text` and without `except` signs the whole text, with a reservation that is exported.
-            - With `hidesVerdicts`, other centres' verdicts are hidden until all have given a verdict or signing has ended.
             """
         );
 
@@ -195,7 +193,7 @@ internal static class ConsultationApiRules
         new(
             [ConsultationOperations.SubmitResponse],
             """
-            **With `leadFinishes`**, the lead can submit as soon as the quorum rule allows it. Unless the lead chose a
+            The lead can submit as soon as the quorum rule allows it. Unless the lead chose a
             quorum, one signature on the current text is enough.
 
             - The letter leaves out a signature that lapsed with a correction, and never names a party without a verdict.
@@ -210,10 +208,9 @@ internal static class ConsultationApiRules
 
     public static ApiRule SubmittingAnOpEd =>
         new(
-            [ConsultationOperations.SubmitResponse, ConsultationOperations.EndSigning],
+            [ConsultationOperations.SubmitResponse],
             """
-            Submit an op-ed when the newspaper has printed it. It names only those who signed. Its sign-off has no last day, so
-            with `submit-for-signers` its lead can end the sign-off below the quorum.
+            Submit an op-ed when the newspaper has printed it. It names only those who signed.
 
             If only member organisations signed an op-ed, its announcement stays a draft, which the lead can choose to
             publish.
@@ -292,9 +289,8 @@ internal static class ConsultationApiRules
                 ConsultationOperations.ExportDocx,
             ],
             """
-            Participants can export the response at any time, and the public after its submission. Hidden verdicts and
-            lapsed signatures are left out. If the response is submitted only on behalf of its signers
-            (`submit-for-signers`), it names no other centres.
+            Participants can export the response at any time, and the public after its submission. Lapsed signatures are
+            left out.
             """
         );
 
@@ -303,7 +299,7 @@ internal static class ConsultationApiRules
             [ConsultationOperations.ConfirmFinding],
             """
             A section's contributors or the lead confirm the findings in that section. Each centre confirms those in its own
-            statement, which is the `text` that explains its dissent or exceptions. Once signing has ended, the lead can
+            statement, which is the `text` that explains its dissent or exceptions. The lead can
             also confirm findings in statements. A confirmation is valid as long as the flagged text is unchanged. For a
             finding about health, the whole sentence must be unchanged.
             """
@@ -311,11 +307,10 @@ internal static class ConsultationApiRules
 
     public static ApiRule RequiringPersonalDataReview =>
         new(
-            [ConsultationOperations.FreezeResponse, ConsultationOperations.BeginSigning],
+            [ConsultationOperations.BeginSigning],
             """
-            With `?requireReview=true`, `POST …/response/freeze` and `…/response/signing` return
-            `409 response.findings_open` while a section has an unconfirmed finding. The desk always works this way, because
-            a correction after signing needs new signatures.
+            Returns `409 response.findings_open` while a section has a finding that no person has confirmed, because a
+            correction after signing needs new signatures.
             """
         );
 
@@ -336,9 +331,10 @@ internal static class ConsultationApiRules
             A notice informs a centre's staff that something has happened. These are the types:
 
             - `consultation.plan_moved` `response.begun` `response.party_added` `response.party_left`
-              `response.lead_changed` `response.frozen` `response.signing` `response.reopened` `response.ready`
+              `response.lead_changed` `response.signing` `response.reopened` `response.ready`
               `response.not_ready` `response.submitted` `response.outcome` `response.abandoned`: sent to the centres
               that take part in the joint response.
+            - `response.frozen`: only releases before 0.15.0 sent it.
             - `response.reminder` `response.findings_open` `response.signature_lapsed`: sent to the centres that still
               have to act on the joint response.
             - `activity.invited` `activity.accepted` `activity.declined` `activity.left` `activity.confirmed`

@@ -36,9 +36,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions", Endpoints.GetAndHeadMethods, ListSectionVersions).WithOperation(ConsultationOperations.ListSectionVersions);
         group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions/{version:int:min(1)}", Endpoints.GetAndHeadMethods, GetSectionVersion)
             .WithOperation(ConsultationOperations.GetSectionVersion);
-        group.MapPost("/{id}/response/freeze", FreezeResponseText).WithOperation(ConsultationOperations.FreezeResponse);
         group.MapPost("/{id}/response/signing", BeginSigning).WithOperation(ConsultationOperations.BeginSigning);
-        group.MapPost("/{id}/response/signing/end", EndSigning).WithOperation(ConsultationOperations.EndSigning);
         group.MapPost("/{id}/response/reopen", ReopenResponse).WithOperation(ConsultationOperations.ReopenResponse);
         group.MapPost("/{id}/response/abandon", AbandonResponse).WithOperation(ConsultationOperations.AbandonResponse);
         group.MapPut("/{id}/response/verdicts/{centre}", RecordVerdict).WithOperation(ConsultationOperations.PutVerdict);
@@ -278,51 +276,17 @@ internal sealed class ConsultationEndpoints : IEndpoints
             SectionResponse.From
         );
 
-    private static async Task<ApiResult<JointResponseResponse>> FreezeResponseText(
-        ConsultationId id,
-        RequireReview review,
-        Write<Nothing> write,
-        IGrainFactory grains,
-        CancellationToken cancellation
-    )
-    {
-        var consultation = grains.Consultation(id);
-        var outcome = review.IsOn
-            ? await consultation.ApproveFindingsAndAdvancePhase(
-                write.Command,
-                new ReviewedStep(LockingStep.Freeze, Confirmed: []),
-                cancellation
-            )
-            : await consultation.FreezeDraft(write.Command, cancellation);
-        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
-    }
-
     private static async Task<ApiResult<JointResponseResponse>> BeginSigning(
         ConsultationId id,
-        RequireReview review,
+        RequireReview _,
         SigningReplyDate replyBy,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        var consultation = grains.Consultation(id);
-        var day = replyBy.Day;
-        ReviewedStep step = new(LockingStep.BeginSigning, Confirmed: []) { ReplyBy = day };
-        var outcome = review.IsOn
-            ? await consultation.ApproveFindingsAndAdvancePhase(write.Command, step, cancellation)
-            : await consultation.RequestSignatures(write.Command, new ReplyDate(day), cancellation);
-        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
-    }
-
-    private static async Task<ApiResult<JointResponseResponse>> EndSigning(
-        ConsultationId id,
-        Write<Nothing> write,
-        IGrainFactory grains,
-        CancellationToken cancellation
-    )
-    {
-        var outcome = await grains.Consultation(id).EndSigning(write.Command, cancellation);
+        SigningRequest request = new(Confirmed: []) { ReplyBy = replyBy.Day };
+        var outcome = await grains.Consultation(id).RequestSignatures(write.Command, request, cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 

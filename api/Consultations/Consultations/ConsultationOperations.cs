@@ -28,7 +28,7 @@ internal static class ConsultationOperations
         "listConsultations", "Lists the consultations, sorted by deadline, the latest first.") with { Cost = RequestCosts.Page };
     public static Operation GetConsultation { get; } = Operation.CreateRead("getConsultation", "Returns a consultation.");
     public static Operation ChangeConsultation { get; } = Operation.CreateConditionalWrite(
-        "changeConsultation", "Changes a consultation. A new deadline also moves the response's schedule.", "consultations.write")
+        "changeConsultation", "Changes a consultation. A new deadline also moves the reminders.", "consultations.write")
         .WithAccess(editorsOfOwnerOrCoordinator);
     public static Operation OpenConsultation { get; } = Operation.CreateWrite(
         "openConsultation", "Opens a consultation for a joint response.", "consultations.write").WithAccess(editorsOfOwnerOrCoordinator);
@@ -64,8 +64,6 @@ internal static class ConsultationOperations
         with { Cost = RequestCosts.Page };
     public static Operation GetSectionVersion { get; } = Operation.CreateRead(
         "getSectionVersion", "Returns a version of a section.", "responses.read").WithAccess(staffOfParticipants);
-    public static Operation FreezeResponse { get; } = Operation.CreateWrite(
-        "freezeResponse", "Freezes the text of a joint response.", "responses.write").WithAccess(editorsOfLead);
     public static Operation BeginSigning { get; } = Operation.CreateWrite(
         "beginSigning", "Opens a joint response for the centres' verdicts.", "responses.write").WithAccess(editorsOfLead);
     public static Operation ReopenResponse { get; } = Operation.CreateWrite(
@@ -74,9 +72,6 @@ internal static class ConsultationOperations
         "abandonResponse", "Abandons a joint response, with a reason.", "responses.write").WithAccess(editorsOfLead);
     public static Operation RedactResponse { get; } = Operation.CreateWrite(
         "redactResponse", "Permanently removes texts of a joint response.", "responses.submit").WithAccess(editorsOfLead);
-    public static Operation EndSigning { get; } = Operation.CreateWrite(
-        "endSigning", "Ends the sign-off of a joint response when enough centres have signed, without waiting for the others.", "responses.write")
-        .WithAccess(editorsOfLead);
     public static Operation GetSectionDifference { get; } = Operation.CreateRead(
         "getSectionDifference", "Returns a word-by-word diff of two versions of a section.", "responses.read").WithAccess(staffOfParticipants)
         with { Cost = RequestCosts.Page };

@@ -29,40 +29,28 @@ internal sealed record DocumentRecord
         new() { Title = document.Title, Url = document.Url };
 }
 
-/// <summary>
-/// The schedule of a joint response, in days before the deadline. Each step ends at the deadline's local time in
-/// Norway.
-/// </summary>
+/// <summary>The reminders of a joint response. The three stops of a timetable lock nothing any more.</summary>
 internal sealed record PlanRuleRecord
 {
-    /// <summary>The number of days before the deadline when the text freezes.</summary>
+    /// <summary>Omit it, or send 0. A consultation from a release before 0.15.0 can have another value.</summary>
     [Range(0, 1000)]
-    public required int DraftFreezeDays { get; init; }
+    public int DraftFreezeDays { get; init; }
 
-    /// <summary>The number of days before the deadline when comments and amendments close.</summary>
+    /// <summary>Omit it, or send 0. A consultation from a release before 0.15.0 can have another value.</summary>
     [Range(0, 1000)]
-    public required int CommentStopDays { get; init; }
+    public int CommentStopDays { get; init; }
 
-    /// <summary>The number of days before the deadline when the sign-off ends and the quorum rule is applied.</summary>
+    /// <summary>Omit it, or send 0. A consultation from a release before 0.15.0 can have another value.</summary>
     [Range(0, 1000)]
-    public required int SignOffStopDays { get; init; }
+    public int SignOffStopDays { get; init; }
 
     /// <summary>
-    /// The numbers of days before the end of the sign-off when participants without a verdict are reminded.
+    /// The numbers of days before the deadline when participants without a verdict are reminded.
     /// </summary>
     [MaxLength(20), Distinct]
     public ImmutableArray<int> ReminderDays { get; init; } = [];
 
     public PlanRule ToRule() => new(DraftFreezeDays, CommentStopDays, SignOffStopDays, ReminderDays);
-
-    public static PlanRuleRecord From(PlanRule rule) =>
-        new()
-        {
-            DraftFreezeDays = rule.DraftFreezeDays,
-            CommentStopDays = rule.CommentStopDays,
-            SignOffStopDays = rule.SignOffStopDays,
-            ReminderDays = rule.ReminderDays,
-        };
 }
 
 /// <summary>A consultation to register.</summary>
@@ -101,7 +89,7 @@ internal sealed partial record ConsultationRequest
     public ImmutableArray<string> Questions { get; init; } = [];
 
     /// <summary>
-    /// The schedule of the joint response. By default, its steps end 21, 10 and 3 days before the deadline.
+    /// The reminders of the joint response. By default, they are sent 7, 2 and 1 days before the deadline.
     /// </summary>
     public PlanRuleRecord? Plan { get; init; }
 
@@ -169,7 +157,7 @@ internal sealed partial record ConsultationPatch : IMergePatch
     [StringLength(ConsultationProfileLimits.Reference, MinimumLength = 1)]
     public string? Reference { get; init; }
 
-    /// <summary>The new deadline. The steps of the schedule move with it.</summary>
+    /// <summary>The new deadline. The reminders move with it.</summary>
     [TimeInNorway]
     public string? Deadline { get; init; }
 
@@ -183,7 +171,7 @@ internal sealed partial record ConsultationPatch : IMergePatch
 
     public PlanRuleRecord? Plan { get; init; }
 
-    /// <summary>When an oral hearing is held. The steps of the schedule move with it.</summary>
+    /// <summary>When an oral hearing is held. The reminders move with it.</summary>
     [TimeInNorway]
     public string? HeldAt { get; init; }
 
@@ -219,20 +207,35 @@ internal sealed partial record ConsultationPatch : IMergePatch
         };
 }
 
-/// <summary>The times of the steps of a joint response, and the rule from which they are calculated.</summary>
+/// <summary>The rule for the reminders of a joint response. The three times lock nothing.</summary>
 internal sealed record PlanResponse(
     DateTimeOffset DraftFreeze,
     DateTimeOffset CommentStop,
     DateTimeOffset SignOffStop,
-    PlanRuleRecord Rule
+    PlanRuleResponse Rule
 );
 
+/// <summary>
+/// The numbers of days before the deadline when participants without a verdict are reminded. The other three numbers
+/// are 0, unless a release before 0.15.0 stored a timetable.
+/// </summary>
+internal sealed record PlanRuleResponse(
+    int DraftFreezeDays,
+    int CommentStopDays,
+    int SignOffStopDays,
+    ImmutableArray<int> ReminderDays
+)
+{
+    public static PlanRuleResponse From(PlanRule rule) =>
+        new(rule.DraftFreezeDays, rule.CommentStopDays, rule.SignOffStopDays, rule.ReminderDays);
+}
+
 /// <summary>The progress of the sign-off.</summary>
-/// <param name="Signed">The number of valid signatures; null while verdicts are hidden.</param>
+/// <param name="Signed">The number of valid signatures.</param>
 /// <param name="Needed">The number of signatures that the quorum needs.</param>
 /// <param name="Answered">The number of verdicts.</param>
 /// <param name="Centres">The number of participants.</param>
-/// <param name="DaysLeft">The number of calendar days in Norway until the end of the sign-off.</param>
+/// <param name="DaysLeft">The number of calendar days in Norway until the text has to be ready.</param>
 internal sealed record ForecastResponse(int? Signed, int Needed, int Answered, int Centres, int DaysLeft);
 
 /// <summary>
@@ -300,7 +303,7 @@ internal sealed partial record ConsultationResponse(
                 consultation.Plan.DraftFreeze,
                 consultation.Plan.CommentStop,
                 consultation.Plan.SignOffStop,
-                PlanRuleRecord.From(consultation.Rule)
+                PlanRuleResponse.From(consultation.Rule)
             ),
             Response: consultation.Response,
             Forecast: consultation.Forecast is { } ahead

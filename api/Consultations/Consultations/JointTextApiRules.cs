@@ -14,18 +14,17 @@ internal static class JointTextApiRules
             have op-eds only with `?kind=op-ed`.
 
             **Oral hearings.** The `deadline` of an `oral-hearing` is for asking to take part. If there is none, send
-            the time of the hearing as the deadline, and it moves with `heldAt`. The schedule counts back from `heldAt`,
-            and the consultation closes then. Notes that are `ready` can still be submitted afterwards. If `notesDue` is
-            before the end of the sign-off, the reminders count back from it. The parties can still sign after
-            `notesDue`.
+            the time of the hearing as the deadline, and it moves with `heldAt`. The consultation closes at
+            `heldAt`, and the notes can still be submitted afterwards. The reminders count back from `notesDue`, or else
+            from `heldAt`. The parties can still sign after `notesDue`.
             """
         );
 
-    public static ApiRule LeadFinishesOption =>
+    public static ApiRule AskingAtOnce =>
         new(
             [ConsultationOperations.BeginResponse],
             """
-            **With `leadFinishes`**, the response is `signing` at once, and the parties' leaders sign at the desk.
+            The response is `signing` at once, and the parties' leaders sign at the desk.
             Reminders are sent 7, 2 and 1 days before the deadline. Comments and amendments go on while the response is
             `signing` or `ready`. At the deadline, the tasks to read and sign end, but comments, verdicts, corrections and the
             submission remain possible. [Op-eds and oral hearings](/docs/consultations#discoverConsultation) have other dates.
@@ -33,7 +32,18 @@ internal static class JointTextApiRules
             The response stays `drafting`, and asks nobody, if it has no text, has findings of personal data
             (`openFindings`), or names another centre than yours as the lead. The parties can already read such a draft.
             The lead asks with `POST …/response/signing`, which returns `409 response.findings_open` until a person has
-            confirmed every finding. `hidesVerdicts` cannot be combined with `leadFinishes`.
+            confirmed every finding.
+            """
+        );
+
+    public static ApiRule Quorum =>
+        new(
+            [ConsultationOperations.BeginResponse],
+            """
+            **The quorum** says how many signatures are needed, such as
+            `{ "atLeast": 2, "ifMissed": "do-not-submit" }`. The response is `ready` when it has them and all parties
+            have answered, but the lead need not wait for the others. With `submit-for-signers`, the lead can also
+            submit it below the quorum, on behalf of those who signed.
             """
         );
 
@@ -41,8 +51,8 @@ internal static class JointTextApiRules
         new(
             [ConsultationOperations.SetReplyDate, ConsultationOperations.BeginSigning],
             """
-            **`replyBy`** is for op-eds and for responses with `leadFinishes`. The parties' tasks, e-mails and reminders use
-            it, unless the deadline or `notesDue` is earlier. It locks nothing, and `plan` stays the same. If you move it
+            **`replyBy`** is the day by which the lead wants answers. The parties' tasks, e-mails and reminders use
+            it, unless the deadline or `notesDue` is earlier. It locks nothing. If you move it
             earlier, those who have not answered get one e-mail. A date for feedback ends when the signing begins.
 
             `PUT …/reply-by` with a date asks the parties for feedback on a draft, as soon as it has a text and no open
@@ -54,8 +64,7 @@ internal static class JointTextApiRules
         new(
             [ConsultationOperations.ChangeConsultation],
             """
-            If the schedule has ended the sign-off, a later deadline or schedule resumes the work where it stopped. That
-            does not apply after the lead has ended the sign-off or abandoned the response.
+            A later deadline opens a consultation again that had closed at its deadline.
 
             When `heldAt` of an oral hearing changes, every party gets a task. The deadline cannot be after the hearing. A
             submitted file keeps the time that it was made with. `network` can still be corrected after the submission.
@@ -67,7 +76,7 @@ internal static class JointTextApiRules
             [ConsultationOperations.AddParty],
             """
             The party takes part at once, and writes the sections that all parties write. `quorum` stays the same. A `ready`
-            response returns to `signing` while there is time for the new party's verdict.
+            response returns to `signing` until the new party has answered.
             """
         );
 
@@ -76,7 +85,7 @@ internal static class JointTextApiRules
             [ConsultationOperations.LeaveResponse],
             """
             A party can leave until the submission. Its texts and comments stay. `quorum` stays the same, even if it can no
-            longer be reached; if the sign-off has ended, the rule is applied again. The lead has to hand over first. If the
+            longer be reached. The lead has to hand over first. If the
             party owns the consultation, the lead becomes its owner.
 
             Leaving ends the party's verdict and its access, and takes one of its leaders. The lead can take off a party that has
@@ -97,8 +106,7 @@ internal static class JointTextApiRules
         new(
             [ConsultationOperations.ReopenResponse],
             """
-            An abandoned response can be reopened while its consultation is open. If its sign-off has ended, the lead's request
-            also fits the schedule into the days that are left.
+            An abandoned response can be reopened until its consultation is closed by hand.
 
             If the response has a `fixedFile`, this only deletes that file, and does not keep the reason. The state and the
             verdicts stay, and nobody is asked again.

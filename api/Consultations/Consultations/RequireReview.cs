@@ -5,20 +5,20 @@ using NetworkBackend.Api.Http.Paging;
 
 namespace NetworkBackend.Api.Consultations;
 
-/// <summary>Whether possible personal data has to be confirmed first.</summary>
-internal sealed record RequireReview(bool IsOn, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
+/// <summary>A parameter that programs still send. Findings hold a signing whatever it says.</summary>
+internal sealed record RequireReview(Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public static ValueTask<RequireReview?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var isOn = query.ReadEnum<BooleanParameter>("requireReview") == BooleanParameter.True;
-        return new(new RequireReview(isOn, query.CombinedErrorsProblem));
+        query.ReadEnum<BooleanParameter>("requireReview");
+        return new(new RequireReview(query.CombinedErrorsProblem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
         builder.DocumentOptionalQueryParameter(
             "requireReview",
-            "true refuses the request while a section has an unconfirmed finding.",
+            "Has no effect: an unconfirmed finding always holds the signing.",
             typeof(BooleanParameter)
         );
 }

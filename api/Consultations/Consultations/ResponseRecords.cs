@@ -87,21 +87,16 @@ internal sealed record ResponseRequest
     [OneOf("nb", "nn", "en")]
     public string Language { get; init; } = "nb";
 
-    /// <summary>
-    /// True for one text, one deadline and one question: the request also opens the consultation, and asks the parties
-    /// for their verdicts. Omit it to follow the consultation's plan.
-    /// </summary>
-    public bool LeadFinishes { get; init; }
+    /// <summary>Omit it, or send true. The lead finishes every text, so false is refused.</summary>
+    public bool LeadFinishes { get; init; } = true;
 
-    /// <summary>The day by which the lead wants answers. Only for op-eds, and with <c>leadFinishes</c>.</summary>
+    /// <summary>The day by which the lead wants answers.</summary>
     public DateOnly? ReplyBy { get; init; }
 
     /// <summary>The signatures that are needed. By default, one is enough.</summary>
     public QuorumRecord Quorum { get; init; } = new() { AtLeast = 1, IfMissed = IfMissed.SubmitForSigners };
 
-    /// <summary>
-    /// True to hide the verdicts of others until all participants have answered or the sign-off has ended.
-    /// </summary>
+    /// <summary>Omit it. The lead has to see the verdicts, so true is refused.</summary>
     public bool HidesVerdicts { get; init; }
 
     [MaxLength(200)]
@@ -120,9 +115,8 @@ internal sealed record ResponseRequest
             Change = ToConsultationChange(),
             LeadFinishes = LeadFinishes,
             ReplyBy = ReplyBy,
-            OpensConsultation = LeadFinishes,
-            Asks = LeadFinishes,
-            WaitsForReview = LeadFinishes,
+            Asks = true,
+            WaitsForReview = true,
         };
 
     private ConsultationChange? ToConsultationChange()
@@ -302,7 +296,7 @@ internal sealed record SectionVersionResponse(
 /// <summary>The verdict of one participant.</summary>
 /// <param name="Centre">The organisation.</param>
 /// <param name="Answered">True if it has given a verdict.</param>
-/// <param name="Verdict">The verdict; null if there is none or it is hidden.</param>
+/// <param name="Verdict">The verdict; null if there is none.</param>
 /// <param name="At">The time of the verdict.</param>
 /// <param name="Except">The numbers of the sections that it does not sign.</param>
 /// <param name="Text">The reasons, in Markdown.</param>
@@ -338,7 +332,7 @@ internal sealed record VerdictResponse(
 /// <param name="Centres">The participants, the lead first.</param>
 /// <param name="Language">The language of the text.</param>
 /// <param name="Quorum">The rule for the number of signatures.</param>
-/// <param name="HidesVerdicts">True if the verdicts of others are hidden until all participants have answered.</param>
+/// <param name="HidesVerdicts">True if it ended under a timetable that hid the verdicts until then.</param>
 /// <param name="Sections">The sections in the order of the text, without their texts.</param>
 /// <param name="Verdicts">The verdict of each participant.</param>
 /// <param name="OpenFindings">The number of possible personal data that nobody has confirmed yet.</param>
@@ -347,7 +341,7 @@ internal sealed record VerdictResponse(
 /// </param>
 /// <param name="Reason">The reason why it was last reopened or abandoned.</param>
 /// <param name="DeletedSections">The deleted sections, whose versions stay.</param>
-/// <param name="SignOffOver">True if the sign-off has ended, so that no centre can give or change its verdict.</param>
+/// <param name="SignOffOver">True if it ended in a release before 0.15.0, after its sign-off was closed.</param>
 internal sealed record JointResponseResponse(
     ConsultationId Consultation,
     ResponseState State,
@@ -378,7 +372,7 @@ internal sealed record JointResponseResponse(
     public ImmutableArray<string> AllowedOperations { get; init; }
 
     /// <summary>
-    /// True if no date ends the work, and the lead finishes it. The desk begins every text in this way.
+    /// True, unless it ended under the timetable of a release before 0.15.0.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LeadFinishes { get; init; }
@@ -436,13 +430,6 @@ internal sealed record JointResponseResponse(
             Characters = response.Characters,
             Speakers = response.Speakers.IsEmpty ? null : response.Speakers,
             AllowedOperations = AllowedResponseOperations.OperationNamesFor(response, caller),
-            Tag = EntityTagOf(response),
+            Tag = EntityTag.Of(response.Version),
         };
-
-    /// <summary>The time for comments ends without an event, and that changes the allowed operations.</summary>
-    private static EntityTag EntityTagOf(ResponseView view)
-    {
-        var commentsHaveEnded = view is { State: ResponseState.Drafting or ResponseState.Frozen, TakesComments: false };
-        return EntityTag.Of(view.Version, commentsHaveEnded ? "late" : null);
-    }
 }

@@ -208,7 +208,7 @@ internal sealed record SubmissionResponse(
     public ImmutableArray<OrganisationId> Abstainers { get; init; }
 
     /// <summary>
-    /// True if its lead finished the text, without a plan. The parties were then asked for a yes or a no.
+    /// True, unless it followed the timetable of a release before 0.15.0.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LeadFinishes { get; init; }

@@ -6,9 +6,6 @@ public enum ConsultationAction
     /// <summary>Change at least one detail, be it only the network or the deadline.</summary>
     ChangeDetails,
 
-    /// <summary>Move the days on which the clock ends the steps of its response.</summary>
-    ChangePlan,
-
     /// <summary>Begin the joint text, and open the consultation for it if necessary.</summary>
     BeginResponse,
 

@@ -36,17 +36,12 @@ public sealed partial record ConsultationDocument(
     [Text(2000, ErasedBy.Change, Kind = TextKind.Url, Public = true)] string Url
 );
 
-/// <summary>
-/// Derives the milestones from the deadline: a number of days before it, at the same local time in Europe/Oslo.
-/// </summary>
-/// <param name="DraftFreezeDays">
-/// When the text is frozen and changes only by amendments; at least <paramref name="CommentStopDays"/>.
-/// </param>
-/// <param name="CommentStopDays">When comments and amendments end; at least <paramref name="SignOffStopDays"/>.</param>
-/// <param name="SignOffStopDays">When sign-off ends and the quorum rule decides.</param>
-/// <param name="ReminderDays">
-/// How many days before the end of sign-off the centres without a verdict are reminded.
-/// </param>
+/// <summary>When the parties are reminded, in days before the deadline, at its local time in Europe/Oslo.</summary>
+/// <remarks>
+/// The first three numbers are the stops of the timetable that releases before 0.15.0 could follow. Stored events have
+/// them. They lock nothing, and a new rule has 0.
+/// </remarks>
+/// <param name="ReminderDays">How many days before the deadline the parties without a verdict are reminded.</param>
 [GenerateSerializer, Immutable, Alias("plan-rule")]
 public sealed partial record PlanRule(
     int DraftFreezeDays,
@@ -55,16 +50,11 @@ public sealed partial record PlanRule(
     ImmutableArray<int> ReminderDays
 )
 {
-    /// <summary>
-    /// The defaults: 21, 10 and 3 days before the deadline; reminders 7, 2 and 1 days before the end of sign-off.
-    /// </summary>
-    public static PlanRule Usual { get; } = new(21, 10, 3, [7, 2, 1]);
+    /// <summary>The default: reminders 7, 2 and 1 days before the deadline.</summary>
+    public static PlanRule Usual { get; } = new(0, 0, 0, [7, 2, 1]);
 }
 
-/// <summary>The milestones before a deadline.</summary>
-/// <param name="DraftFreeze">When the text is frozen automatically.</param>
-/// <param name="CommentStop">The last instant for comments and amendments.</param>
-/// <param name="SignOffStop">The last instant for sign-off.</param>
+/// <summary>The times of the stops in a <see cref="PlanRule"/>. The API shows them, and no rule reads them.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-plan")]
 public sealed partial record ConsultationPlan(
     DateTimeOffset DraftFreeze,
@@ -121,7 +111,7 @@ public sealed partial record ConsultationProfile(
 /// <param name="Owner">The centre that adds it.</param>
 /// <param name="Profile">Its description.</param>
 /// <param name="Deadline">The last instant to respond.</param>
-/// <param name="Rule">How milestones are derived from the deadline.</param>
+/// <param name="Rule">When the parties are reminded.</param>
 [GenerateSerializer, Immutable, Alias("new-consultation")]
 public sealed partial record NewConsultation(
     OrganisationId Owner,
@@ -143,10 +133,10 @@ public sealed partial record NewConsultation(
 /// <param name="Title">The title.</param>
 /// <param name="Issuer">The authority that holds it.</param>
 /// <param name="Reference">The authority's case number.</param>
-/// <param name="Deadline">The last instant to respond; the milestones move with it.</param>
+/// <param name="Deadline">The last instant to respond; the reminders move with it.</param>
 /// <param name="Documents">All documents.</param>
 /// <param name="Questions">All questions.</param>
-/// <param name="Rule">How milestones are derived from the deadline.</param>
+/// <param name="Rule">When the parties are reminded.</param>
 [GenerateSerializer, Immutable, Alias("consultation-change")]
 public sealed partial record ConsultationChange(
     string? Title,
@@ -162,7 +152,7 @@ public sealed partial record ConsultationChange(
     [Id(0)]
     public ImmutableArray<ChangedText> Texts { get; init; } = [];
 
-    /// <summary>When an oral hearing is held. The milestones move with it.</summary>
+    /// <summary>When an oral hearing is held. The reminders move with it.</summary>
     [Id(1)]
     public Moment? HeldAt { get; init; }
 
@@ -203,8 +193,8 @@ public sealed partial record ConsultationChange(
 /// <param name="Owner">The centre that added it.</param>
 /// <param name="Profile">Its description.</param>
 /// <param name="Deadline">The last instant to respond.</param>
-/// <param name="Rule">How milestones are derived from the deadline.</param>
-/// <param name="Plan">The milestones.</param>
+/// <param name="Rule">When the parties are reminded.</param>
+/// <param name="Plan">The times of the stops in the rule.</param>
 /// <param name="Response">The state of the response; null if there is none.</param>
 /// <param name="Forecast">The progress of sign-off, for participants; null for others.</param>
 [GenerateSerializer, Immutable, Alias("consultation-view")]
@@ -250,10 +240,10 @@ public sealed partial record ConsultationView(
 }
 
 /// <summary>The progress of sign-off.</summary>
-/// <param name="Signatures">How many centres have signed the current text; null while verdicts are hidden.</param>
+/// <param name="Signatures">How many centres have signed the current text.</param>
 /// <param name="Needed">How many signatures the quorum rule requires.</param>
 /// <param name="Answered">How many centres have given a verdict.</param>
 /// <param name="Centres">How many centres participate.</param>
-/// <param name="DaysLeft">Days until sign-off ends, in Europe/Oslo; 0 on the last day and after it.</param>
+/// <param name="DaysLeft">Days until the text has to be ready, in Europe/Oslo; 0 on the last day and after it.</param>
 [GenerateSerializer, Immutable, Alias("forecast")]
-public sealed partial record Forecast(int? Signatures, int Needed, int Answered, int Centres, int DaysLeft);
+public sealed partial record Forecast(int Signatures, int Needed, int Answered, int Centres, int DaysLeft);

@@ -24,17 +24,11 @@ public enum ResponseAction
     /// <summary>Confirm at least one finding of possible personal data.</summary>
     ConfirmFinding,
 
-    /// <summary>Freeze the text.</summary>
-    Freeze,
-
     /// <summary>Ask the parties for their verdicts.</summary>
     BeginSigning,
 
     /// <summary>Give or change the own verdict.</summary>
     GiveVerdict,
-
-    /// <summary>End the sign-off without waiting for the others.</summary>
-    EndSigning,
 
     /// <summary>Open the text again. If its file is fixed, this only discards the file.</summary>
     Reopen,

@@ -13,10 +13,10 @@ public enum ResponseState
     /// <summary>The text is being written.</summary>
     Drafting,
 
-    /// <summary>The text changes only by accepted amendments.</summary>
+    /// <summary>Locked by the timetable of a release before 0.15.0. An upgrade makes it a draft again.</summary>
     Frozen,
 
-    /// <summary>The text is final, and centres give their verdicts.</summary>
+    /// <summary>The parties give their verdicts, and the lead can still correct the text.</summary>
     Signing,
 
     /// <summary>The quorum is reached; the response can be submitted.</summary>
@@ -29,16 +29,16 @@ public enum ResponseState
     Abandoned,
 }
 
-/// <summary>What happens if the quorum is missed at the end of the sign-off.</summary>
+/// <summary>Whether the lead can finish a text that misses its quorum.</summary>
 public enum IfMissed
 {
     /// <summary>Unspecified.</summary>
     None,
 
-    /// <summary>The response is submitted on behalf of the signatories, and names only them.</summary>
+    /// <summary>The response can be submitted on behalf of the signatories.</summary>
     SubmitForSigners,
 
-    /// <summary>The response is not submitted.</summary>
+    /// <summary>The response cannot be submitted.</summary>
     DoNotSubmit,
 }
 
@@ -76,9 +76,7 @@ public sealed partial record Quorum(int AtLeast, ImmutableArray<OrganisationId> 
 /// <param name="Centres">All participating centres. The lead is always included.</param>
 /// <param name="Language">The language of the text: <c>nb</c>, <c>nn</c> or <c>en</c>.</param>
 /// <param name="Quorum">The signatures that it requires.</param>
-/// <param name="HidesVerdicts">
-/// True to hide the verdicts of others until all have responded or sign-off has ended.
-/// </param>
+/// <param name="HidesVerdicts">True is refused, because the lead has to see the verdicts.</param>
 /// <param name="Sections">The initial sections.</param>
 [GenerateSerializer, Immutable, Alias("new-response")]
 public sealed partial record NewResponse(
@@ -90,19 +88,15 @@ public sealed partial record NewResponse(
     ImmutableArray<SectionText> Sections
 )
 {
-    /// <summary>True to open the consultation in the same transaction, if it is not open.</summary>
-    [Id(0)]
-    public bool OpensConsultation { get; init; }
-
     /// <summary>A change of the consultation in the same transaction, such as its network and topics.</summary>
     [Id(1)]
     public ConsultationChange? Change { get; init; }
 
-    /// <summary>True if no date ends the work: the parties discuss and answer until the lead finishes it.</summary>
+    /// <summary>False asks for a timetable, and is refused.</summary>
     [Id(2)]
-    public bool LeadFinishes { get; init; }
+    public bool LeadFinishes { get; init; } = true;
 
-    /// <summary>With <see cref="LeadFinishes"/>: true to ask for verdicts in the same transaction.</summary>
+    /// <summary>True to ask for verdicts in the same transaction.</summary>
     [Id(3)]
     public bool Asks { get; init; }
 
@@ -251,7 +245,7 @@ public sealed partial record ReadSection(int Number, string Hash);
 
 /// <summary>A centre's verdict.</summary>
 /// <param name="Centre">The centre.</param>
-/// <param name="Verdict">The verdict; <see cref="Verdict.None"/> while it is hidden or not given.</param>
+/// <param name="Verdict">The verdict; <see cref="Verdict.None"/> if none is given.</param>
 /// <param name="HasAnswered">True if the centre has given a verdict.</param>
 /// <param name="At">When it was given.</param>
 /// <param name="Except">The excluded sections.</param>
@@ -285,9 +279,7 @@ public sealed partial record VerdictView(
 /// <param name="Centres">All participating centres, the lead first.</param>
 /// <param name="Language">The language of the text.</param>
 /// <param name="Quorum">The signatures that it requires.</param>
-/// <param name="HidesVerdicts">
-/// True if the verdicts of others are hidden until all have responded or sign-off has ended.
-/// </param>
+/// <param name="HidesVerdicts">True if it ended under a timetable that hid the verdicts until then.</param>
 /// <param name="Sections">Its sections, in the order of the text.</param>
 /// <param name="Verdicts">The verdict of each centre.</param>
 /// <param name="OpenFindings">The number of unconfirmed findings of possible personal data.</param>
@@ -310,7 +302,7 @@ public sealed partial record ResponseView(
     string? Reason
 )
 {
-    /// <summary>True if sign-off has ended, so that no centre can give or change its verdict.</summary>
+    /// <summary>True if it ended in a release before 0.15.0, after its sign-off was closed.</summary>
     [Id(0)]
     public bool IsSignOffOver { get; init; }
 
@@ -330,11 +322,7 @@ public sealed partial record ResponseView(
     [Id(4)]
     public ImmutableArray<OrganisationId> Speakers { get; init; } = [];
 
-    /// <summary>True if the lead can end the sign-off now. False while verdicts are hidden.</summary>
-    [Id(5)]
-    public bool CanEndSigning { get; init; }
-
-    /// <summary>True if no date ends the work: the parties discuss and answer until the lead finishes it.</summary>
+    /// <summary>False if it ended under the timetable of a release before 0.15.0.</summary>
     [Id(6)]
     public bool LeadFinishes { get; init; }
 
@@ -342,17 +330,13 @@ public sealed partial record ResponseView(
     [Id(7)]
     public bool IsAsking { get; init; }
 
-    /// <summary>True if the plan ended the sign-off, so that a later date resumes it.</summary>
+    /// <summary>True if such a timetable abandoned it, and not its lead.</summary>
     [Id(8)]
     public bool IsStoppedByClock { get; init; }
 
     /// <summary>What finishing the text would mean now; null if it cannot be finished.</summary>
     [Id(9)]
     public FinishPreview? IfFinished { get; init; }
-
-    /// <summary>True if the parties can comment and propose amendments now.</summary>
-    [Id(10)]
-    public bool TakesComments { get; init; }
 
     /// <summary>True if the parties can give or change their verdicts now.</summary>
     [Id(11)]
@@ -385,18 +369,6 @@ public sealed partial record ResponseView(
     /// <summary>True if the letter prints <see cref="Verdict.Abstain"/> as a no without words.</summary>
     [Id(21)]
     public bool PrintsAbstentionAsNo { get; init; }
-
-    /// <summary>True if the clock freezes the text, and ends the comments and the sign-off.</summary>
-    [Id(22)]
-    public bool HasStops { get; init; }
-
-    /// <summary>True if the work goes on after the deadline has closed the consultation.</summary>
-    [Id(23)]
-    public bool OutlastsDeadline { get; init; }
-
-    /// <summary>True if the text needs no freezing, and can be corrected while the parties answer.</summary>
-    [Id(24)]
-    public bool CorrectsWhileAsking { get; init; }
 
     /// <summary>The lead's <see cref="ReplyDate"/> for what it asks now; null if it has set none.</summary>
     [Id(25)]
@@ -470,11 +442,8 @@ public sealed partial record ResponseStep(
 
 /// <summary>What a response requires from an organisation.</summary>
 /// <param name="Steps">The steps, in order.</param>
-/// <param name="Unanswered">
-/// The numbers of sections with amendments or comments by others that it has not responded to.
-/// </param>
 [GenerateSerializer, Immutable, Alias("response-steps")]
-public sealed partial record ResponseSteps(ImmutableArray<ResponseStep> Steps, ImmutableArray<int> Unanswered)
+public sealed partial record ResponseSteps(ImmutableArray<ResponseStep> Steps)
 {
     /// <summary>Its texts that others replaced by their own, and of which it does not know yet.</summary>
     [Id(0)]

@@ -14,6 +14,8 @@ internal sealed class AllowedActions(Consultation jointText, Caller by, DateTime
 
     private FeedbackDecisions Feedback => new(jointText, by, now);
 
+    private bool CanDiscuss => Response.CheckCanDiscuss(CallerWorkContext) is null;
+
     private ResponseWorkContext CallerWorkContext => field ??= jointText.WorkContextFor(by, now);
 
     /// <param name="coordinates">True if the caller edits for a centre that coordinates the national network.</param>
@@ -36,7 +38,6 @@ internal sealed class AllowedActions(Consultation jointText, Caller by, DateTime
         action switch
         {
             ConsultationAction.ChangeDetails => jointText.AcceptsChangesFrom(by, coordinates),
-            ConsultationAction.ChangePlan => CanChangePlan(),
             ConsultationAction.BeginResponse => CanBeginResponse(coordinates),
             ConsultationAction.Close => HasEffect(jointText.Close(by)),
 
@@ -52,14 +53,12 @@ internal sealed class AllowedActions(Consultation jointText, Caller by, DateTime
             ResponseAction.WriteSection => WritableSectionNumbers().Any(),
             ResponseAction.AddSection => Response.CheckCanWrite(CallerWorkContext, section: null) is null,
             ResponseAction.ArrangeSections => Response.CheckCanReorderSections(CallerWorkContext) is null,
-            ResponseAction.Discuss => CanDiscuss(CallerWorkContext),
+            ResponseAction.Discuss => CanDiscuss,
             ResponseAction.DecideAmendment => Response
                 .OpenAmendments.DistinctBy(it => it.Section)
                 .Any(CanDecideAmendment),
-            ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty
-                && CanDiscuss(CallerWorkContext.WithoutTimeLimits()),
-            ResponseAction.ConfirmFinding => Response.FindingsShownTo(by).Any(CanConfirmFinding),
-            ResponseAction.Freeze => HasEffect(Response.FreezeDraft(CallerWorkContext)),
+            ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty && CanDiscuss,
+            ResponseAction.ConfirmFinding => Response.PersonalDataFindings.Any(CanConfirmFinding),
             ResponseAction.BeginSigning => CanBeginSigning(),
             ResponseAction.GiveVerdict => Response.CheckCanGiveVerdict(
                 CallerWorkContext,
@@ -67,10 +66,7 @@ internal sealed class AllowedActions(Consultation jointText, Caller by, DateTime
             )
                 is null,
 
-            // These two would reveal whether hidden verdicts reach the quorum.
-            ResponseAction.EndSigning => Response.ShowsVerdictsToAllParties
-                && HasEffect(Response.EndSigning(CallerWorkContext)),
-            ResponseAction.Submit => Response.ShowsVerdictsToAllParties && jointText.CheckCanSubmit(by, now) is null,
+            ResponseAction.Submit => jointText.CheckCanSubmit(by, now) is null,
 
             ResponseAction.ConfirmSending => Response.FinalFile is { Facts.IsUnsent: true }
                 && jointText.ConfirmFileWasSent(by, sentFile: null, now).Refusal is null,
@@ -90,8 +86,6 @@ internal sealed class AllowedActions(Consultation jointText, Caller by, DateTime
             _ => false,
         };
 
-    private bool CanDiscuss(ResponseWorkContext work) => Response.CheckCanDiscuss(work) is null;
-
     /// <summary>A person confirms open findings on the way, which a program cannot.</summary>
     private bool CanBeginSigning()
     {
@@ -107,20 +101,6 @@ internal sealed class AllowedActions(Consultation jointText, Caller by, DateTime
         var opening = jointText.Open(by, now, ConsultationContext.None with { IsNationalCoordinator = coordinates });
         var refusal = opening.Refusal ?? Response.CheckCanBegin(by, jointText.With(opening.Events), coordinates, now);
         return refusal is null;
-    }
-
-    private bool CanChangePlan()
-    {
-        var followsPlan =
-            Response.Rules.HasAutomaticStops && (Response.IsUnderWay || Response.IsSignOffEndedByDeadline);
-        if (!followsPlan || !Response.IsVisibleTo(by))
-        {
-            return false;
-        }
-
-        var anotherRule = jointText.Rule == PlanRule.Usual ? Planning.RuleWithoutAutomaticSteps : PlanRule.Usual;
-        var change = ConsultationChange.None with { Rule = anotherRule };
-        return HasEffect(jointText.ChangeAndResumeSignOff(by, basedOn: null, change, now, ConsultationContext.None));
     }
 
     private static bool HasEffect(Decision<ConsultationEvent> decision) => !decision.Events.IsEmpty;

@@ -9,8 +9,7 @@ internal sealed partial record Consultation
     /// <summary>Somebody who goes through a letter sends a suggestion for each paragraph, within about this time.</summary>
     private static readonly TimeSpan timeBetweenSuggestions = TimeSpan.FromHours(1);
 
-    public ResponseWorkContext WorkContextFor(Caller by, DateTimeOffset now) =>
-        new(by, now, EnforcedTimeLimits, CheckOpenForWork(by, now));
+    public ResponseWorkContext WorkContextFor(Caller by, DateTimeOffset now) => new(by, now, CheckOpenForWork(by, now));
 
     /// <summary>Records a party's verdict, and confirms the findings that the request names.</summary>
     /// <remarks>
@@ -116,9 +115,6 @@ internal sealed partial record Consultation
         var firstOfEdit = recent?.FirstOfEdit ?? Response.AmendmentCount + 1;
         return DecideEach(refusal, added, (response, part) => ProposePart(response, work, part, firstOfEdit));
     }
-
-    public Decision<ConsultationEvent> BeginSigning(ResponseWorkContext work) =>
-        Response.BeginSigning(work).WithFallbackRefusal(Response.CheckSectionFindingsConfirmed());
 
     /// <summary>Adds parties. The successor of a lead that has closed down also takes over the lead.</summary>
     public Decision<ConsultationEvent> AddParties(

@@ -69,11 +69,12 @@ internal sealed partial record Consultation
     {
         // The network and the closed centres are checked last, for all steps together.
         var stepContext = ConsultationContext.None with { IsNationalCoordinator = context.IsNationalCoordinator };
-        var opening = response.OpensConsultation ? Open(by, now, stepContext) : Decision.AlreadySo;
+        var isLateImport = by.IsOperator && State == ConsultationState.Closed;
+        var opening = isLateImport ? Decision.AlreadySo : Open(by, now, stepContext);
         return opening
             .Then(events =>
                 response.Change is { } change
-                    ? With(events).ChangeAndResumeSignOff(by, basedOn: null, change, now, stepContext)
+                    ? With(events).Change(by, basedOn: null, change, now, stepContext)
                     : Decision.AlreadySo
             )
             .Then(events => Response.Begin(by, With(events), response, context, sections, now))
@@ -127,28 +128,20 @@ internal sealed partial record Consultation
             .Then(events => events.IsEmpty ? Decision.AlreadySo : PassOwnershipToLead(party));
     }
 
-    /// <summary>An abandoned response whose sign-off is over gets a new schedule for the days that are left.</summary>
     public Decision<ConsultationEvent> Reopen(Caller by, string reason, string reasonHash, DateTimeOffset now)
     {
-        var needsSchedule =
-            Response.State == ResponseState.Abandoned && now > EnforcedTimeLimits.SignOffStop && !by.IsOperator;
-        ImmutableArray<ConsultationEvent> replanned = needsSchedule
-            ? [new ConsultationChanged(Profile, Deadline, PlanRuleStartingAt(now))]
-            : [];
-        var work = WorkContextFor(by, now) with { TimeLimits = With(replanned).EnforcedTimeLimits };
-        return Response
-            .Reopen(work, reason, reasonHash)
-            .Then(_ => replanned)
+        Decision<ConsultationEvent> conversion = TimetableConversion.EventsBeforeReopening(this);
+        return conversion
+            .Then(events => With(events).Response.Reopen(WorkContextFor(by, now), reason, reasonHash))
             .WithFallbackRefusal(CommandTextFields.ResponseReason.Check(reason));
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
-    public Refusal? CheckCanSubmit(Caller by, DateTimeOffset now) =>
-        Response.CheckCanSubmit(SubmissionContextFor(by, now));
+    public Refusal? CheckCanSubmit(Caller by, DateTimeOffset now) => Response.CheckCanSubmit(WorkContextFor(by, now));
 
     public Refusal? CheckCanSubmit(Caller by, NewSubmission request, DateTimeOffset now)
     {
-        if (Response.CheckCanSubmit(SubmissionContextFor(by, now), request) is { } refusal)
+        if (Response.CheckCanSubmit(WorkContextFor(by, now), request) is { } refusal)
         {
             return refusal;
         }
@@ -240,7 +233,6 @@ internal sealed partial record Consultation
                 IsOver = closed.AtDeadline,
                 Response = Response.WithDeadlinePassed(),
             },
-            SignOffEnded ended => this with { Response = ResponseAfter(ended) },
             ResponseSubmitted or SubmissionChanged or OutcomeRecorded => this with
             {
                 Revision = Revision + 1,
@@ -274,7 +266,7 @@ internal sealed partial record Consultation
             ConsultationState.Unknown => ConsultationRefusals.NotFound,
             _ when Response.FixedFile is not null && Response.IsVisibleTo(by) => ConsultationRefusals.FileIsFixed,
             _ when by.IsOperator => null,
-            _ when Response.Rules.ContinuesAfterDeadline && (State == ConsultationState.Open || IsOver) => null,
+            _ when Response.IsBegun && (State == ConsultationState.Open || IsOver) => null,
             ConsultationState.Discovered => ConsultationRefusals.NotOpen,
             ConsultationState.Closed => ConsultationRefusals.IsClosed,
             _ when IsResponseOverdue(now) => ConsultationRefusals.DeadlinePassed,
@@ -284,6 +276,14 @@ internal sealed partial record Consultation
     /// <summary>The automatic changes to come, each with its time.</summary>
     private IEnumerable<DueStep> ScheduledSteps(DateTimeOffset? now)
     {
+        if (TimetableConversion.IsDue(this))
+        {
+            // The other steps depend on its result.
+            var since = Response.DraftingSince;
+            yield return new(since, () => TimetableConversion.EventsIfDue(this, now ?? since));
+            yield break;
+        }
+
         if (!IsOpEd && !LeftToOperator && (State is ConsultationState.Open or ConsultationState.Discovered))
         {
             // One microsecond later, because the deadline itself is still in time.
@@ -297,14 +297,11 @@ internal sealed partial record Consultation
             yield break;
         }
 
-        foreach (var step in Response.ScheduledSteps(EnforcedTimeLimits, ReminderTimes, now))
+        foreach (var step in Response.ScheduledReminders(ReminderTimes, now))
         {
             yield return step;
         }
     }
-
-    private ResponseWorkContext SubmissionContextFor(Caller by, DateTimeOffset now) =>
-        new(by, now, Planning.UnlimitedPlan, ClosedRefusal: HasAgreedHearingNotes ? null : CheckOpenForWork(by, now));
 
     /// <summary>The lead of the response manages the consultation, beside its owner.</summary>
     private Refusal? CheckIsOwnerOrLead(Caller by, bool coordinates = false) =>

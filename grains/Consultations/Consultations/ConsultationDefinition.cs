@@ -47,7 +47,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             "reason",
         ]);
 
-    public int SnapshotFormatVersion => 10;
+    public int SnapshotFormatVersion => 11;
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 
@@ -102,6 +102,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             SignOffEnded ended =>
                 $"ended the sign-off of the response to {id}: {DescribeSignOffOutcome(ended.Outcome)}",
             SignOffResumed => $"resumed the work on the response to {id} with a later date",
+            ResponseConverted => $"removed the timetable and the locks of the response to {id}",
             ResponseReady => $"marked the response to {id} as ready",
             ResponseNotReady => $"marked the response to {id} as no longer ready",
             FindingConfirmed => $"confirmed that a finding in the response to {id} may be published",
@@ -199,8 +200,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                 or ConsultationNetworkRemoved;
 
     /// <summary>
-    /// Hides verdicts, which can be secret until all centres have answered. The response shows them to callers who may
-    /// see them.
+    /// Hides verdicts. The response shows them to its parties.
     /// </summary>
     /// <remarks>The headline of an op-ed stays in its events when it is erased, so it is never shown.</remarks>
     public ConsultationEvent WithoutSensitiveFields(ConsultationEvent change) =>

@@ -27,6 +27,7 @@ namespace NetworkBackend.Consultations;
 [JsonDerivedType(typeof(CentresReminded), "consultation.centres_reminded")]
 [JsonDerivedType(typeof(SignOffEnded), "consultation.sign_off_ended")]
 [JsonDerivedType(typeof(SignOffResumed), "consultation.sign_off_resumed")]
+[JsonDerivedType(typeof(ResponseConverted), "consultation.response_converted")]
 [JsonDerivedType(typeof(ResponseReady), "consultation.response_ready")]
 [JsonDerivedType(typeof(ResponseNotReady), "consultation.response_not_ready")]
 [JsonDerivedType(typeof(FindingConfirmed), "consultation.finding_confirmed")]
@@ -215,6 +216,7 @@ internal sealed record ThreadResolved(int Id) : ConsultationEvent
     public DecisionNotice? Notice { get; init; }
 }
 
+/// <summary>Only releases before 0.15.0 recorded it.</summary>
 /// <param name="AsPlanned">True if it happened automatically, as planned.</param>
 internal sealed record ResponseFrozen(bool AsPlanned) : ConsultationEvent;
 
@@ -246,15 +248,18 @@ internal sealed record VerdictGiven(CentreVerdict Verdict) : ConsultationEvent
 internal sealed record CentresReminded(ImmutableArray<OrganisationId> Centres, DateTimeOffset For) : ConsultationEvent;
 
 /// <summary>
-/// The sign-off ended as planned, and the quorum rule was applied; or the lead ended it when enough had signed.
+/// A timetable ended the sign-off, or the lead did when enough had signed. Only releases before 0.15.0 recorded it.
 /// </summary>
 /// <param name="Outcome">The result.</param>
 /// <param name="At">The planned time, or that of the lead's decision.</param>
 internal sealed record SignOffEnded(SignOffOutcome Outcome, DateTimeOffset At) : ConsultationEvent;
 
-/// <summary>A later date undid the planned end of the sign-off.</summary>
+/// <summary>A later date undid the planned end of the sign-off. Only releases before 0.15.0 recorded it.</summary>
 /// <param name="State">The state in which the plan had stopped the work.</param>
 internal sealed record SignOffResumed(ResponseState State) : ConsultationEvent;
+
+/// <summary>An unfinished response of an earlier release has lost its locks, and its lead finishes it.</summary>
+internal sealed record ResponseConverted : ConsultationEvent;
 
 internal sealed record ResponseReady : ConsultationEvent;
 

@@ -52,19 +52,35 @@ internal sealed partial class ConsultationGrain(
         return Record(command, it => it.ApplyDueSteps(Clock.Now()), AppendExtras.SkipIfNoEvents, cancellation);
     }
 
-    protected override Task<Outcome<Versioned<Consultation>>> AppendDecision(
+    protected override async Task<Outcome<Versioned<Consultation>>> AppendDecision(
         Command command,
         Func<Consultation, Decision<ConsultationEvent>> decide,
         AppendExtras extras,
         CancellationToken cancellation
     )
     {
-        return base.AppendDecision(command, Decide, extras, cancellation);
+        // After an upgrade, a command can come before the first sweep.
+        if (TimetableConversion.IsDue(Committed))
+        {
+            Command converting = new(Caller.System, $"{Id}:convert@{Journal.LastCommit.Version}", "");
+            await base.AppendDecision(converting, Convert, AppendExtras.SkipIfNoEvents, cancellation);
+        }
+
+        return await base.AppendDecision(command, Decide, extras, cancellation);
 
         Decision<ConsultationEvent> Decide(Consultation state) =>
             state.IsHiddenFrom(command.By)
                 ? Consultation.DecideAsIfNonexistent(decide)
-                : state.DiscardFileIfOutdated(decide(state), Journal.Stream, Clock.Now());
+                : state
+                    .DiscardFileIfOutdated(decide(state), Journal.Stream, Clock.Now())
+                    .Then(events => ConvertIfFileDiscarded(state, events));
+
+        Decision<ConsultationEvent> ConvertIfFileDiscarded(
+            Consultation state,
+            ImmutableArray<ConsultationEvent> events
+        ) => state.Response.FixedFile is null ? Decision.AlreadySo : Convert(state.With(events));
+
+        Decision<ConsultationEvent> Convert(Consultation state) => TimetableConversion.EventsIfDue(state, Clock.Now());
     }
 
     protected override void OnRecorded(AppendExtras extras)

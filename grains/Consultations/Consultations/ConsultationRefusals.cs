@@ -19,11 +19,12 @@ internal static class ConsultationRefusals
     public static Refusal DeadlinePassed { get; } = new(
         RefusalKind.Conflict, "consultation.deadline_passed",
         "The deadline has passed, so nothing more can be done for the consultation. If the issuer has extended it, change it here too.");
-    public static Refusal PlanOutOfOrder { get; } = new(
-        RefusalKind.Invalid, "consultation.plan_out_of_order",
-        "The order is: text freeze, end of comments, end of sign-off. Each number of days must be at least as large as the next, and not below 0.");
+    public static Refusal NoTimetable { get; } = new(
+        RefusalKind.Invalid, "response.no_timetable",
+        "No date locks a joint response: its lead finishes it. Leave out `leadFinishes`, and send only `reminderDays` in `plan`. "
+        + "To give the parties a date for their answers, send `replyBy`.");
     public static Refusal RemindersOutOfReach { get; } = new(
-        RefusalKind.Invalid, "consultation.reminders", "Reminders are sent from 1 to 1000 days before the end of the sign-off.");
+        RefusalKind.Invalid, "consultation.reminders", "Reminders are sent from 1 to 1000 days before the deadline.");
     public static Refusal NotOpen { get; } = new(
         RefusalKind.Conflict, "consultation.not_open", "The consultation is not open yet. Open it first, with `POST …/open`.");
     public static Refusal IsClosed { get; } = new(RefusalKind.Conflict, "consultation.is_closed", "The consultation is closed and can no longer be changed.");
@@ -51,14 +52,9 @@ internal static class ConsultationRefusals
         RefusalKind.Invalid, "response.no_if_missed", "Say in `ifMissed` what happens if too few centres sign: `submit-for-signers` or `do-not-submit`.");
     public static Refusal NotDrafting { get; } = new(
         RefusalKind.Conflict, "response.not_drafting",
-        "The text is frozen. The centre that leads the response can reopen it, with a reason. Signatures on sections that change then lapse.");
-    public static Refusal NotFrozen { get; } = new(
-        RefusalKind.Conflict, "response.not_frozen", "The text must not change during the sign-off. Freeze the response first.");
+        "The text is no longer a draft. Propose an amendment, or ask the centre that leads the response to reopen it.");
     public static Refusal NotSigning { get; } = new(
-        RefusalKind.Conflict, "response.not_signing", "Verdicts are possible only during the sign-off and while the response is ready. See its `state`.");
-    public static Refusal SignOffOver { get; } = new(
-        RefusalKind.Conflict, "response.sign_off_over",
-        "The sign-off has ended, and the quorum rule has decided. A later deadline or schedule resumes it, unless the lead ended it.");
+        RefusalKind.Conflict, "response.not_signing", "Verdicts are possible only while the response is `signing` or `ready`. See its `state`.");
     public static Refusal IsSubmitted { get; } = new(RefusalKind.Conflict, "response.is_submitted", "The response is submitted and can no longer be changed.");
     public static Refusal NothingWritten { get; } = new(RefusalKind.Conflict, "response.nothing_written", "The response has no sections yet. Write one first.");
     public static Refusal NoReason { get; } = new(RefusalKind.Invalid, "response.no_reason", "Give a reason in `reason`. All participants see it.");
@@ -80,16 +76,11 @@ internal static class ConsultationRefusals
     public static Refusal ContributorNotThere { get; } = new(
         RefusalKind.Invalid, "section.contributor_not_there",
         "The contributors of a section have to take part in the response. The response lists the participants in `centres`.");
-    public static Refusal AmendmentsOpen { get; } = new(
-        RefusalKind.Conflict, "response.amendments_open",
-        "The text cannot change during the sign-off. Accept or reject every amendment first. `…/response/amendments?state=open` lists them.");
     public static Refusal NotDiscussed { get; } = new(
         RefusalKind.Conflict, "response.not_discussed",
-        "Comments and amendments are possible only while the response is `drafting` or `frozen`. The centre that leads it can reopen it.");
+        "Comments and amendments are possible only until the response is submitted or abandoned.");
     public static Refusal NotUnderWay { get; } = new(
         RefusalKind.Conflict, "response.not_under_way", "The response is submitted or abandoned, so its comments and amendments are closed.");
-    public static Refusal CommentsOver { get; } = new(
-        RefusalKind.Conflict, "response.comments_over", "The period for comments has ended. To extend it, change the deadline or the schedule first.");
     public static Refusal NoAmendment { get; } = new(
         RefusalKind.NotFound, "amendment.not_found", "The response has no amendment with this number. `…/response/amendments` lists its amendments.");
     public static Refusal AmendmentDecided { get; } = new(
@@ -115,7 +106,7 @@ internal static class ConsultationRefusals
     public static Refusal WrittenMeanwhile { get; } = new(
         RefusalKind.Conflict, "section.written_meanwhile", "The section keeps changing while the amendment is merged. Send the same request again.");
     public static Refusal NoVerdictGiven { get; } = new(
-        RefusalKind.NotFound, "verdict.not_found", "The centre has given no verdict, or verdicts are hidden until all centres have given theirs.");
+        RefusalKind.NotFound, "verdict.not_found", "The centre has given no verdict.");
     public static Refusal NoVerdict { get; } = new(
         RefusalKind.Invalid, "verdict.none", "Send one of `sign`, `sign-except`, `dissent`, `abstain` and `no-comment`.");
     public static Refusal NoException { get; } = new(
@@ -132,12 +123,11 @@ internal static class ConsultationRefusals
 
     public static Refusal NoFinding { get; } = new(
         RefusalKind.NotFound, "finding.not_found",
-        "The current text has no such finding, or it is in a verdict that is hidden until all centres have given theirs. "
-        + "`…/response/findings` lists the findings.");
+        "The current text has no such finding. `…/response/findings` lists the findings.");
     public static Refusal FindingNeedsAPerson { get; } = new(
         RefusalKind.Forbidden, "finding.person_required", "Only a person can confirm a finding. Use a key that was issued to a person.");
     public static Refusal FindingOfOthers { get; } = new(
-        RefusalKind.Forbidden, "finding.others_words", "The finding is in another centre's verdict. Only that centre can confirm it.");
+        RefusalKind.Forbidden, "finding.others_words", "The finding is in another centre's verdict. Only that centre and the lead can confirm it.");
     public static Refusal TooManyFindings { get; } = new(
         RefusalKind.Invalid, "finding.too_many",
         "The text has more than 500 passages that may be personal data. Remove lists of people before you publish it.");
@@ -151,10 +141,10 @@ internal static class ConsultationRefusals
     };
     public static Refusal VerdictsCannotBeHidden { get; } = new(
         RefusalKind.Invalid, "response.verdicts_cannot_be_hidden",
-        "A lead that finishes the text has to see the verdicts. Send either `leadFinishes` or `hidesVerdicts`.");
+        "The lead finishes the text, and has to see the verdicts. Leave `hidesVerdicts` out.");
     public static Refusal NotReady { get; } = new(
         RefusalKind.Conflict, "response.not_ready",
-        "Only a `ready` response can be submitted. It becomes ready when it reaches the quorum, or as its rule decides at the end of the sign-off.");
+        "Too few parties have signed the current text. Ask them with `POST …/response/signing`, and see `quorum` and `verdicts`.");
     public static Refusal NotSubmitted { get; } = new(RefusalKind.NotFound, "submission.not_found", "There is no submission, or you may not see the response.");
     public static Refusal UnknownFile { get; } = new(
         RefusalKind.NotFound, "submission.unknown_file", "No submitted file has this hash. A file that was opened and saved again has another hash.");
@@ -169,10 +159,6 @@ internal static class ConsultationRefusals
     public static Refusal BackdatingNotAllowed { get; } = new(
         RefusalKind.Forbidden, "consultation.backdating_not_allowed", "Only operators can import earlier events. Leave `at` out.");
     public static Refusal NotYet { get; } = new(RefusalKind.Invalid, "consultation.not_yet", "`at` is for earlier events, and this time is in the future.");
-    public static Refusal BeingSigned { get; } = new(
-        RefusalKind.Conflict, "consultation.being_signed",
-        "The title, issuer and reference are part of the text that is being signed. "
-        + "Reopen the response to change them. You can still change the deadline and the schedule.");
     public static Refusal NothingAsked { get; } = new(
         RefusalKind.Invalid, "submission.nothing_asked", "Each point needs `asked`: what the response asked for.");
     public static Refusal NotOneLine { get; } = new(
@@ -214,7 +200,7 @@ internal static class ConsultationRefusals
 
     public static Refusal NoSchedule { get; } = new(
         RefusalKind.Invalid, "consultation.no_schedule",
-        "An op-ed has no automatic steps. Leave `plan` out.");
+        "An op-ed has reminders only before its `replyBy`. Leave `plan` out.");
 
     public static Refusal NotPrinted { get; } = new(
         RefusalKind.Invalid, "submission.not_printed",
@@ -250,10 +236,6 @@ internal static class ConsultationRefusals
     public static Refusal WordingUnchanged { get; } = new(
         RefusalKind.Invalid, "amendment.text_unchanged",
         "`text` is the current text, so it accepts nothing. Edit it, or reject the amendment.");
-
-    public static Refusal FollowsPlan { get; } = new(
-        RefusalKind.Conflict, "response.follows_plan",
-        "A response with automatic stops has no `replyBy`. Change the consultation's `plan` instead.");
 
     public static Refusal ReplyDateInvalid { get; } = new(
         RefusalKind.Invalid, "response.reply_date_invalid", "`replyBy` must be today or a later day, within 100 years.");

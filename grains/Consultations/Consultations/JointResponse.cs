@@ -27,7 +27,10 @@ internal sealed partial record JointResponse
 
     public string Language { get; init; } = "nb";
     public Quorum Quorum { get; init; } = new(1, [], IfMissed.DoNotSubmit);
+
+    /// <summary>True if it ended under a timetable that hid the verdicts until then.</summary>
     public bool HidesVerdicts { get; init; }
+
     public ImmutableArray<Section> Sections { get; init; } = [];
 
     /// <summary>The latest verdict of each organisation, in the order of their first verdicts.</summary>
@@ -46,7 +49,9 @@ internal sealed partial record JointResponse
     public ThreadFacts Threads { get; init; } = ThreadFacts.None;
     public ReplyRound ReplyRound { get; init; } = ReplyRound.New;
 
+    /// <summary>How a release before 0.15.0 ended the sign-off. See <see cref="TimetableConversion"/>.</summary>
     public SignOffOutcome SignOff { get; init; }
+
     public string? ReasonHash { get; init; }
 
     /// <summary>When the current drafting began.</summary>
@@ -55,7 +60,7 @@ internal sealed partial record JointResponse
     /// <summary>When the current signing began.</summary>
     public DateTimeOffset SigningSince { get; init; }
 
-    /// <summary>True if an operator imported it after the sign-off stop. No automatic changes apply to it.</summary>
+    /// <summary>True if an operator imported it after the deadline. No automatic changes apply to it.</summary>
     public bool IsLeftToOperator { get; init; }
 
     /// <summary>The planned time of the last reminder that was sent.</summary>
@@ -99,7 +104,7 @@ internal sealed partial record JointResponse
     /// </summary>
     public ImmutableArray<TextReplaced> UnseenReplacedTexts { get; init; } = [];
 
-    /// <summary>The stored choice. Decisions ask <see cref="Rules"/> what it means.</summary>
+    /// <summary>False if it began with a timetable, and has not been converted. See <see cref="Rules"/>.</summary>
     public bool LeadFinishes { get; init; }
 
     /// <summary>How often each party has answered, by its id. The next question to it is then a new task.</summary>
@@ -108,9 +113,6 @@ internal sealed partial record JointResponse
 
     /// <summary>The parties whose task ended with the deadline, and that have not answered since.</summary>
     public ImmutableArray<OrganisationId> PartiesThatMissedDeadline { get; init; } = [];
-
-    /// <summary>The state in which the plan last stopped the work; null if the lead has ended it since.</summary>
-    public ResponseState? StoppedInState { get; init; }
 
     /// <summary>The findings confirmed by a person, including those in texts that have been replaced.</summary>
     public ImmutableHashSet<FindingId> ConfirmedFindings { get; init; } = [];
@@ -152,18 +154,9 @@ internal sealed partial record JointResponse
         ValidSignatures.Count() >= Quorum.AtLeast
         && Quorum.MustSign.All(it => ValidSignatures.Any(one => one.Centre == it));
 
-    /// <summary>True if all participants may see each other's verdicts.</summary>
-    [JsonIgnore]
-    public bool ShowsVerdictsToAllParties =>
-        !HidesVerdicts
-        || SignOff != SignOffOutcome.None
-        || !PartiesWithPendingVerdict.Any()
-        || State == ResponseState.Submitted;
-
     [JsonIgnore]
     public bool IsForSignersOnly =>
-        SignOff == SignOffOutcome.SignersOnly
-        || (Rules.CanFinishWhileSigning && QuorumOutcome == SignOffOutcome.SignersOnly);
+        SignOff == SignOffOutcome.SignersOnly || (LeadFinishes && QuorumOutcome == SignOffOutcome.SignersOnly);
 
     /// <summary>True if the caller may see the response before its submission.</summary>
     public bool IsVisibleTo(Caller by) => IsBegun && Parties.Any(by.MayReadFor);
@@ -188,13 +181,6 @@ internal sealed partial record JointResponse
             return refusal;
         }
 
-        var rule = FirstPlanRule(by, consultation, request, now);
-        var isLate = now > (consultation with { Rule = rule }).EnforcedTimeLimits.SignOffStop;
-        if (isLate && !by.IsOperator)
-        {
-            return ConsultationRefusals.SignOffOver;
-        }
-
         ImmutableArray<OrganisationId> centres = [.. request.Centres.Prepend(request.Lead).Distinct()];
         var invalid = context.CheckAllAreCentres() ?? CheckInput(request, centres) ?? CheckInput(sections, centres);
         if (invalid is not null)
@@ -203,14 +189,15 @@ internal sealed partial record JointResponse
         }
 
         var quorum = request.Quorum with { MustSign = [.. request.Quorum.MustSign.Distinct()] };
-        ResponseBegun begun = new(request.Lead, centres, request.Language, quorum, request.HidesVerdicts, now, isLate)
+        var isImport = consultation.IsResponseOverdue(now);
+        ResponseBegun begun = new(request.Lead, centres, request.Language, quorum, HidesVerdicts: false, now, isImport)
         {
-            LeadFinishes = request.LeadFinishes,
+            LeadFinishes = true,
             WaitsForReview = request.WaitsForReview,
             IsLeadsDraft = request.IsLeadsDraft,
         };
         return ImmutableArray.Create([
-            .. TakeOverAndReplan(by, consultation, rule),
+            .. TakeOverAndRemoveStops(by, consultation),
             begun,
             .. FirstVersionEvents(sections, begun),
         ]);
@@ -270,20 +257,10 @@ internal sealed partial record JointResponse
         (CheckIsPartyEditor(work.By) ?? work.ClosedRefusal) switch
         {
             { } refusal => refusal,
-            _ when IsSigningWhileEditable && work.By.MayEditFor(Lead) => null,
+            _ when AcceptsVerdicts && work.By.MayEditFor(Lead) => null,
             _ when State != ResponseState.Drafting => ConsultationRefusals.NotDrafting,
             _ when section is null => CheckIsLead(work.By),
             _ => CheckIsContributor(work.By, section),
-        };
-
-    public Decision<ConsultationEvent> FreezeDraft(ResponseWorkContext work) =>
-        (CheckIsLead(work.By) ?? work.ClosedRefusal, State) switch
-        {
-            ({ } refusal, _) => refusal,
-            (_, ResponseState.Frozen) => Decision.AlreadySo,
-            (_, not ResponseState.Drafting) => ConsultationRefusals.NotDrafting,
-            _ when CurrentSections.IsEmpty => ConsultationRefusals.NothingWritten,
-            _ => new ResponseFrozen(false),
         };
 
     public Decision<ConsultationEvent> BeginSigning(ResponseWorkContext work) =>
@@ -291,14 +268,8 @@ internal sealed partial record JointResponse
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Signing or ResponseState.Ready) => Decision.AlreadySo,
-            _ when Rules.CanCorrectWhileSigning && IsUnderWay && HasText => AppendReadinessChange([
-                new SigningBegun(work.Now),
-            ]),
-            (_, ResponseState.Drafting) when Rules.CanCorrectWhileSigning => ConsultationRefusals.NothingWritten,
-            (_, not ResponseState.Frozen) => ConsultationRefusals.NotFrozen,
-            _ when CurrentSections.IsEmpty => ConsultationRefusals.NothingWritten,
-            _ when OpenAmendments.Any(it => IsCurrentSection(it.Section)) => ConsultationRefusals.AmendmentsOpen,
-            _ when work.Now > work.TimeLimits.SignOffStop && !work.By.IsOperator => ConsultationRefusals.SignOffOver,
+            _ when !IsUnderWay => ConsultationRefusals.NotUnderWay,
+            _ when !HasText => ConsultationRefusals.NothingWritten,
             _ => AppendReadinessChange([new SigningBegun(work.Now)]),
         };
 
@@ -309,8 +280,7 @@ internal sealed partial record JointResponse
             (_, ResponseState.Drafting) => Decision.AlreadySo,
             (_, ResponseState.Submitted) => ConsultationRefusals.IsSubmitted,
             _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
-            _ when work.Now > work.TimeLimits.SignOffStop && !work.By.IsOperator => ConsultationRefusals.SignOffOver,
-            _ => new ResponseReopened(reasonHash, work.Now, work.Now > work.TimeLimits.SignOffStop),
+            _ => new ResponseReopened(reasonHash, work.Now, IsLeftToOperator),
         };
 
     public Decision<ConsultationEvent> Abandon(Caller by, string reason, string reasonHash)
@@ -407,7 +377,6 @@ internal sealed partial record JointResponse
             {
                 State = ResponseState.Abandoned,
                 ReasonHash = abandoned.ReasonHash,
-                StoppedInState = null,
             },
             VerdictGiven given => WithAnswerCounted(given.Verdict.Centre).WithLeadNotified(given) with
             {
@@ -426,6 +395,7 @@ internal sealed partial record JointResponse
             },
             SignOffEnded ended => this with { SignOff = ended.Outcome },
             SignOffResumed resumed => WithoutAbandonmentNotices().With(resumed),
+            ResponseConverted => TimetableConversion.Apply(this),
             ResponseReady => this with { State = ResponseState.Ready },
             ResponseNotReady => this with { State = ResponseState.Signing },
             FindingConfirmed confirmed => this with { ConfirmedFindings = ConfirmedFindings.Add(confirmed.Id) },
@@ -478,18 +448,7 @@ internal sealed partial record JointResponse
     public Refusal? CheckIsContributor(Caller by, Section section) =>
         by.MayEditFor(Lead) || section.Contributors.Any(by.MayEditFor) ? null : ConsultationRefusals.NotAContributor;
 
-    private PlanRule FirstPlanRule(Caller by, Consultation consultation, NewResponse request, DateTimeOffset now)
-    {
-        if (!JointTextRules.Of(request.LeadFinishes, Kind).HasAutomaticStops)
-        {
-            return Planning.WithRemindersOnly(consultation.Rule);
-        }
-
-        // An operator imports past work with the plan that it had.
-        return by.IsOperator ? consultation.Rule : consultation.PlanRuleStartingAt(now);
-    }
-
-    private static IEnumerable<ConsultationEvent> TakeOverAndReplan(Caller by, Consultation consultation, PlanRule rule)
+    private static IEnumerable<ConsultationEvent> TakeOverAndRemoveStops(Caller by, Consultation consultation)
     {
         var isOwner = consultation.CheckOwner(by) is null;
         if (!isOwner && by.Organisation is { } coordinator)
@@ -497,6 +456,8 @@ internal sealed partial record JointResponse
             yield return new ConsultationTaken(coordinator);
         }
 
+        // An earlier release can have registered the consultation with a timetable.
+        var rule = Planning.WithRemindersOnly(consultation.Rule);
         if (rule != consultation.Rule)
         {
             yield return new ConsultationChanged(consultation.Profile, consultation.Deadline, rule);
@@ -584,8 +545,8 @@ internal sealed partial record JointResponse
         request.Quorum switch
         {
             _ when !SupportedLanguages.Contains(request.Language) => ConsultationRefusals.UnknownLanguage,
-            _ when request is { LeadFinishes: true, HidesVerdicts: true } =>
-                ConsultationRefusals.VerdictsCannotBeHidden,
+            _ when !request.LeadFinishes => ConsultationRefusals.NoTimetable,
+            _ when request.HidesVerdicts => ConsultationRefusals.VerdictsCannotBeHidden,
             { AtLeast: var needed } when needed < 1 || needed > centres.Length => ConsultationRefusals.QuorumOutOfReach,
             { MustSign: var required } when !required.All(centres.Contains) => ConsultationRefusals.MustSignNotThere,
             { IfMissed: IfMissed.None } => ConsultationRefusals.NoIfMissed,

@@ -1,17 +1,14 @@
 namespace NetworkBackend.Consultations;
 
 /// <summary>
-/// What differs between a text that follows a plan and one that its lead finishes. It is derived and never stored.
-/// Stored events are replayed under it, so a changed value can change who has signed a submitted text.
+/// How a text names its parties. It is derived and never stored. A text that ended under the timetable of a release
+/// before 0.15.0 keeps that release's rules, so that it reads as it did. Stored events are replayed under them, so a
+/// changed value can change who has signed a submitted text.
 /// </summary>
 internal sealed record JointTextRules
 {
-    private static readonly JointTextRules planned = new()
+    private static readonly JointTextRules endedUnderTimetable = new()
     {
-        HasAutomaticStops = true,
-        ContinuesAfterDeadline = false,
-        CanFinishWhileSigning = false,
-        CanCorrectWhileSigning = false,
         CorrectionLapsesEveryAnswer = false,
         ErasureLapsesAnswers = false,
         NamesNonSigners = NonSignerNaming.WithQuorum,
@@ -20,12 +17,8 @@ internal sealed record JointTextRules
         SignersReplaceSender = false,
     };
 
-    private static readonly JointTextRules finishedByLead = new()
+    private static readonly JointTextRules current = new()
     {
-        HasAutomaticStops = false,
-        ContinuesAfterDeadline = true,
-        CanFinishWhileSigning = true,
-        CanCorrectWhileSigning = true,
         CorrectionLapsesEveryAnswer = true,
         ErasureLapsesAnswers = true,
         NamesNonSigners = NonSignerNaming.Always,
@@ -33,18 +26,6 @@ internal sealed record JointTextRules
         SenderMustSign = true,
         SignersReplaceSender = true,
     };
-
-    /// <summary>True if the clock freezes the text, and ends the comments and the sign-off.</summary>
-    public required bool HasAutomaticStops { get; init; }
-
-    /// <summary>True if the work goes on after the deadline has closed the consultation.</summary>
-    public required bool ContinuesAfterDeadline { get; init; }
-
-    /// <summary>True if the quorum rule applies whenever the lead finishes, so that no sign-off has to end.</summary>
-    public required bool CanFinishWhileSigning { get; init; }
-
-    /// <summary>True if the text is discussed and corrected while the parties answer, and needs no freezing.</summary>
-    public required bool CanCorrectWhileSigning { get; init; }
 
     /// <summary>True if a refusal to sign lapses with a correction too. A signature always does.</summary>
     public required bool CorrectionLapsesEveryAnswer { get; init; }
@@ -67,16 +48,15 @@ internal sealed record JointTextRules
 
     public static JointTextRules Of(bool leadFinishes, JointTextKind kind)
     {
-        var rules = leadFinishes ? finishedByLead : planned;
+        var rules = leadFinishes ? current : endedUnderTimetable;
         if (kind != JointTextKind.OpEd)
         {
             return rules;
         }
 
-        // The deadline of an op-ed is only its authors' aim, and a newspaper prints only their names.
+        // A newspaper prints only the names of an op-ed's authors.
         return rules with
         {
-            HasAutomaticStops = false,
             NamesNonSigners = NonSignerNaming.Never,
             SenderMustSign = true,
         };

@@ -26,7 +26,7 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
             Profile: consultation.Profile,
             Deadline: consultation.Deadline,
             Rule: consultation.Rule,
-            Plan: consultation.DisplayedMilestones,
+            Plan: consultation.Plan,
             Response: consultation.Response.IsVisibleTo(by) || consultation.Response.State == ResponseState.Submitted
                 ? consultation.Response.State
                 : null,
@@ -51,7 +51,7 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
         var verdicts = ImmutableArray.CreateBuilder<VerdictView>();
         foreach (var centre in response.Parties)
         {
-            verdicts.Add(await BuildVerdictView(response, centre, by, cancellation));
+            verdicts.Add(await BuildVerdictView(response, centre, cancellation));
         }
 
         var feedback = await ReadFeedback(id, response, cancellation);
@@ -69,9 +69,9 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
             HidesVerdicts: response.HidesVerdicts,
             Sections: [.. response.CurrentSections.Select(section => section.Summary)],
             Verdicts: verdicts.ToImmutable(),
-            OpenFindings: response
-                .FindingsShownTo(by)
-                .Count(finding => !response.ConfirmedFindings.Contains(finding.Finding.Id)),
+            OpenFindings: response.PersonalDataFindings.Count(finding =>
+                !response.ConfirmedFindings.Contains(finding.Finding.Id)
+            ),
             ForSignersOnly: response.IsForSignersOnly,
             Reason: response.ReasonHash is { } reason ? await texts.ReadText(reason, cancellation) : null
         )
@@ -80,21 +80,12 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
             Kind = response.Kind,
             Speakers = response.Speakers,
             Characters = current.State.IsOpEd ? await CountCharacters(response, cancellation) : null,
-            CanEndSigning = response.ShowsVerdictsToAllParties && response.CanEndSigning,
             IsSignOffOver = response.SignOff != SignOffOutcome.None,
             LeadFinishes = response.LeadFinishes,
             PrintsAbstentionAsNo = response.Rules.PrintsAbstentionAsDissent,
-            HasStops = response.Rules.HasAutomaticStops,
-            OutlastsDeadline = response.Rules.ContinuesAfterDeadline,
-            CorrectsWhileAsking = response.Rules.CanCorrectWhileSigning,
-            IsAsking = response.IsSigningWhileEditable,
-            IsStoppedByClock = response.IsSignOffEndedByDeadline,
-            IfFinished =
-                response.CanBeFinished && response.ShowsVerdictsToAllParties ? BuildFinishPreview(response) : null,
-            TakesComments =
-                isOpen
-                && response.IsOpenForDiscussion
-                && clock.GetUtcNow() <= current.State.EnforcedTimeLimits.CommentStop,
+            IsAsking = response.AcceptsVerdicts,
+            IsStoppedByClock = response is { State: ResponseState.Abandoned, SignOff: SignOffOutcome.NotSubmitted },
+            IfFinished = response.CanBeFinished ? BuildFinishPreview(response) : null,
             TakesVerdicts = isOpen && response.AcceptsVerdicts,
             FixedFile = response.FixedFile?.Hash,
             Actions = allowed.ForResponse(),
@@ -168,15 +159,12 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
     private async ValueTask<VerdictView> BuildVerdictView(
         JointResponse response,
         OrganisationId centre,
-        Caller by,
         CancellationToken cancellation
     )
     {
-        var verdict = response.Verdicts.FirstOrDefault(it => it.Centre == centre);
-        if (verdict is null || response.VerdictShownTo(by, centre) is null)
+        if (response.FindVerdictOf(centre) is not { } verdict)
         {
-            var hasAnswered = verdict is { IsForEarlierHeadline: false };
-            return new(centre, Verdict.None, hasAnswered, verdict?.At, Except: [], Text: null, LapsedSections: []);
+            return new(centre, Verdict.None, HasAnswered: false, At: null, Except: [], Text: null, LapsedSections: []);
         }
 
         var statement = verdict.TextHash is { } hash ? await texts.ReadText(hash, cancellation) : null;
@@ -251,13 +239,11 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
     {
         var response = consultation.Response;
         return new(
-            response.ShowsVerdictsToAllParties ? response.ValidSignatures.Count() : null,
+            response.ValidSignatures.Count(),
             response.Quorum.AtLeast,
-            response.ShowsVerdictsToAllParties
-                ? response.Parties.Length - response.PartiesWithPendingVerdict.Count()
-                : response.Verdicts.Length,
+            response.Parties.Length - response.PartiesWithPendingVerdict.Count(),
             response.Parties.Length,
-            Oslo.CountMidnightsBetween(clock.GetUtcNow(), consultation.DisplayedMilestones.SignOffStop)
+            Oslo.CountMidnightsBetween(clock.GetUtcNow(), consultation.ResponseReadyBy)
         );
     }
 }

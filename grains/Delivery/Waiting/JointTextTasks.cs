@@ -35,7 +35,7 @@ internal sealed class JointTextTasks(
 
         return await Task.WhenAll(tasks.Select(WithReminder));
 
-        // While the parties sign, the plan has its own reminders.
+        // While the parties sign, the response has its own reminders.
         Task<WaitingTask> WithReminder(WaitingTask task) =>
             task switch
             {

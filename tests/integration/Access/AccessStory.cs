@@ -303,7 +303,6 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             .Operator.Put($"{path}/sections/1", new { title = "En", text = "Rettet mening." }, ("If-Match", version))
             .IsStatus(200);
         var leader = await gateway.CreatePersonFor(_names["home"], "leader");
-        await leader.Post($"{path}/freeze", null).IsStatus(200);
         await leader.Post($"{path}/signing", null).IsStatus(200);
         var hash = (await leader.Get($"{path}/sections/1")).Text("hash");
         await leader

@@ -11,11 +11,9 @@ public enum TextStage
     Closed,
     Empty,
     Discussed,
-    Frozen,
     Asked,
     WithSignature,
     Ready,
-    SignOffEnded,
     FileFixed,
     Submitted,
     Abandoned,
@@ -28,8 +26,6 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
     private IConsultationGrain _grain = null!;
 
     public JointTextKind Kind { get; init; }
-
-    public bool LeadFinishes { get; init; }
 
     /// <summary>True to let the deadline pass afterwards, which takes a gateway whose clock a test sets.</summary>
     public bool IsLate { get; init; }
@@ -66,14 +62,10 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
                 await Begin("Vi støtter forslaget. Ring 912 34 567.");
                 await Discuss();
                 break;
-            case TextStage.Frozen:
-                await Reach(TextStage.Discussed);
-                await Done(_grain.FreezeDraft(By(lead), none));
-                break;
             case TextStage.Asked:
                 await Begin("Vi støtter forslaget.");
-                await (LeadFinishes ? Discuss() : Done(_grain.FreezeDraft(By(lead), none)));
-                await Done(_grain.RequestSignatures(By(lead), new ReplyDate(Day: null), none));
+                await Discuss();
+                await Done(_grain.RequestSignatures(By(lead), new SigningRequest(Confirmed: []), none));
                 break;
             case TextStage.WithSignature:
                 await Reach(TextStage.Asked);
@@ -83,12 +75,8 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
                 await Reach(TextStage.WithSignature);
                 await Sign(party);
                 break;
-            case TextStage.SignOffEnded:
-                await Reach(TextStage.WithSignature);
-                await Done(_grain.EndSigning(By(lead), none));
-                break;
             case TextStage.FileFixed:
-                await Reach(LeadFinishes ? TextStage.WithSignature : TextStage.Ready);
+                await Reach(TextStage.WithSignature);
                 await Done(
                     _grain.Submit(By(lead), Example.Finished with { OnlyFixesFile = Kind != JointTextKind.OpEd }, none)
                 );
@@ -109,11 +97,7 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
     {
         Quorum one = new(1, [], IfMissed.SubmitForSigners);
         SectionText[] sections = [new("Først", words, [lead]), new("Sist", "", Contributors: null)];
-        NewResponse response = new(lead, [party], "nb", one, HidesVerdicts: false, [.. sections])
-        {
-            OpensConsultation = true,
-            LeadFinishes = LeadFinishes,
-        };
+        NewResponse response = new(lead, [party], "nb", one, HidesVerdicts: false, [.. sections]);
         await Done(_grain.BeginResponse(By(lead), response, none));
     }
 

@@ -49,7 +49,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
             "closeConsultation", "declineConsultation", "openConsultation", "reconsiderConsultation"),
         .. ForEach("registration.new_organiser", "register", "registerSeveral"),
         .. ForEach("text.too_long",
-            "addParty", "beginSigning", "chooseSpeakers", "deleteSection", "endSigning", "freezeResponse", "handOverResponse",
+            "addParty", "beginSigning", "chooseSpeakers", "deleteSection",  "handOverResponse",
             "moveSection", "replyNothingToAdd", "setReplyDate"),
     ];
 

@@ -5,13 +5,12 @@ using static NetworkBackend.Tests.Consultations.InASilo;
 
 namespace NetworkBackend.Tests.Silo;
 
-/// <summary>What a plan has for a time at which nothing runs is done at the next start.</summary>
+/// <summary>What falls due while nothing runs is done at the next start.</summary>
 [Trait("Size", "rest")]
 public sealed class KeepingDeadlines
 {
     private static readonly DateTimeOffset noon = new(2025, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly DateTimeOffset deadline = new(2025, 6, 1, 10, 0, 0, TimeSpan.Zero);
-    private static readonly ConsultationPlan plan = Planning.CalculatePlan(deadline, PlanRule.Usual);
     private static readonly DateTimeOffset[] reminders = [.. Planning.ReminderTimes(deadline, PlanRule.Usual)];
     private static readonly ConsultationId id = new("con-aaaaaaaaaaaa");
     private static readonly ConsultationId other = new("con-bbbbbbbbbbbb");
@@ -21,159 +20,60 @@ public sealed class KeepingDeadlines
     public async Task each_consultation_deadline_takes_effect_once_across_restarts(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
-        await Running(database, noon, silo => Begin(silo, id));
-        await AssertHolds(
-            database,
-            plan.DraftFreeze.AddHours(-1),
-            ConsultationState.Open,
-            ResponseState.Drafting,
-            "response.begun"
-        );
-        await AssertHolds(database, plan.DraftFreeze, ConsultationState.Open, ResponseState.Frozen, "response.frozen");
-        await Running(database, plan.DraftFreeze.AddDays(1), silo => Sign(silo, id));
-        await AssertHolds(
-            database,
-            reminders[0].AddHours(-1),
-            ConsultationState.Open,
-            ResponseState.Signing,
-            "response.signing"
-        );
-        await AssertHolds(database, reminders[0], ConsultationState.Open, ResponseState.Signing, "response.reminder");
-        await AssertHolds(
-            database,
-            plan.SignOffStop.AddHours(-1),
-            ConsultationState.Open,
-            ResponseState.Signing,
-            "response.reminder"
-        );
-        await AssertHolds(
-            database,
-            plan.SignOffStop.AddSeconds(20),
-            ConsultationState.Open,
-            ResponseState.Ready,
-            "response.ready"
-        );
-        await AssertHolds(
-            database,
-            deadline.AddHours(-1),
-            ConsultationState.Open,
-            ResponseState.Ready,
-            "response.ready"
-        );
-        await AssertHolds(
-            database,
-            deadline.AddSeconds(20),
-            ConsultationState.Closed,
-            ResponseState.Ready,
-            "response.ready"
-        );
+        await Running(database, noon, silo => BeginAndSign(silo, id));
 
-        // Who has answered hears of no reminder, and who has not of one at a time: of two that passed while nothing
-        // ran, of the last.
+        await AssertHolds(database, reminders[0].AddHours(-1), ConsultationState.Open, "response.signing");
+        await AssertHolds(database, reminders[0], ConsultationState.Open, "response.reminder");
+        await AssertHolds(database, deadline.AddHours(-1), ConsultationState.Open, "response.reminder");
+        await AssertHolds(database, deadline.AddSeconds(20), ConsultationState.Closed, "response.reminder");
+
+        // A party that has answered gets no reminder. Of two that passed while nothing ran, the others get the last.
         await Running(database, deadline.AddDays(1), async silo =>
         {
+            Assert.Equal(["response.begun", "response.signing"], await Notices(silo, id, Varres));
             Assert.Equal(
-                ["response.begun", "response.frozen", "response.signing", "response.ready"],
-                await Notices(silo, id, Varres)
-            );
-            Assert.Equal(
-                [
-                    "response.begun",
-                    "response.frozen",
-                    "response.signing",
-                    "response.reminder",
-                    "response.reminder",
-                    "response.ready",
-                ],
+                ["response.begun", "response.signing", "response.reminder", "response.reminder"],
                 await Notices(silo, id, Bikuben)
             );
             Assert.Equal(
-                [
-                    "response_frozen",
-                    "signing_begun",
-                    "verdict_given",
-                    "centres_reminded",
-                    "centres_reminded",
-                    "sign_off_ended",
-                    "response_ready",
-                    "closed",
-                ],
-                await Events(silo, id, 8)
+                ["verdict_given", "centres_reminded", "centres_reminded", "closed"],
+                await Events(silo, id, 4)
             );
         });
     }
 
     [Theory, OnDatabases]
-    public async Task deadlines_missed_during_downtime_take_effect_in_plan_order_at_the_next_start(DatabaseKind kind)
+    public async Task deadlines_missed_during_downtime_take_effect_in_order_at_the_next_start(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
         await Running(database, noon, async silo =>
         {
             await Begin(silo, id);
-            await Begin(silo, other);
-            await Sign(silo, other);
+            await BeginAndSign(silo, other);
         });
 
         for (var start = 0; start < 2; start++)
         {
             await Running(database, deadline.AddDays(1 + start), async silo =>
             {
-                Assert.Equal(
-                    ["section_written", "response_frozen", "sign_off_ended", "response_abandoned", "closed"],
-                    await Events(silo, id, 5)
-                );
-                Assert.Equal(["response.begun", "response.frozen", "response.abandoned"], await Notices(silo, id, Kbt));
-                Assert.Equal(
-                    ["verdict_given", "centres_reminded", "sign_off_ended", "response_ready", "closed"],
-                    await Events(silo, other, 5)
-                );
-                Assert.Equal(
-                    ["response.begun", "response.frozen", "response.signing", "response.reminder", "response.ready"],
-                    await Notices(silo, other, Kbt)
-                );
+                Assert.Equal(["section_written", "closed"], await Events(silo, id, 2));
+                Assert.Equal(["verdict_given", "centres_reminded", "closed"], await Events(silo, other, 3));
             });
         }
     }
 
     [Theory, OnDatabases]
-    public async Task a_deadline_extended_just_before_shutdown_takes_effect_at_the_new_time(DatabaseKind kind)
+    public async Task a_deadline_moved_just_before_shutdown_takes_effect_at_the_new_time(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
         await Running(database, noon, async silo =>
         {
-            await Begin(silo, id);
-            await Sign(silo, id);
+            await BeginAndSign(silo, id);
+            await Move(silo, id, deadline.AddDays(14));
         });
-        await Running(database, plan.SignOffStop.AddHours(-1), silo => Move(silo, id, deadline.AddDays(14)));
-        await Running(database, plan.SignOffStop.AddDays(1), async silo =>
-        {
-            Assert.Equal(ResponseState.Signing, await Response(silo, id));
-            await silo.Grains.Consultation(id).GiveVerdict(Bikuben);
-        });
-        await Running(database, plan.SignOffStop.AddDays(14).AddSeconds(20), async silo =>
-        {
-            Assert.Equal(ResponseState.Ready, await Response(silo, id));
-            Assert.False(
-                AssertSucceeded(await silo.Grains.Consultation(id).Response(Leader(Kbt), none)).ForSignersOnly
-            );
-        });
-    }
 
-    [Theory, OnDatabases]
-    public async Task a_deadline_moved_earlier_freezes_the_draft_at_the_earlier_time(DatabaseKind kind)
-    {
-        await using var database = await Databases.CreateWithSchema(kind);
-        await Running(database, noon, async silo =>
-        {
-            await Begin(silo, id);
-            await Move(silo, id, deadline.AddDays(-30));
-        });
-        await Running(database, plan.DraftFreeze.AddDays(-30).AddHours(-1), async silo =>
-            Assert.Equal(ResponseState.Drafting, await Response(silo, id))
-        );
-        await Running(database, plan.DraftFreeze.AddDays(-30), async silo =>
-            Assert.Equal(ResponseState.Frozen, await Response(silo, id))
-        );
+        await AssertHolds(database, deadline.AddDays(1), ConsultationState.Open, "consultation.plan_moved");
+        await AssertHolds(database, deadline.AddDays(15), ConsultationState.Closed, "response.reminder");
     }
 
     /// <summary>Starts at an instant, at full size twice: what bikuben heard of last came once.</summary>
@@ -181,7 +81,6 @@ public sealed class KeepingDeadlines
         FreshDatabase database,
         DateTimeOffset at,
         ConsultationState hearing,
-        ResponseState response,
         string last
     )
     {
@@ -190,7 +89,7 @@ public sealed class KeepingDeadlines
         {
             first = await Notices(silo, id, Bikuben);
             Assert.Equal(
-                (hearing, response, last),
+                (hearing, ResponseState.Signing, last),
                 (
                     AssertSucceeded(await silo.Grains.Consultation(id).Get(Leader(Kbt), none)).State,
                     await Response(silo, id),
@@ -226,8 +125,9 @@ public sealed class KeepingDeadlines
         );
 
     /// <summary>Varres signs, the others say nothing.</summary>
-    private static async Task Sign(SiloHost silo, ConsultationId consultationId)
+    private static async Task BeginAndSign(SiloHost silo, ConsultationId consultationId)
     {
+        await Begin(silo, consultationId);
         await silo.Grains.Consultation(consultationId).BeginSigning(Kbt);
         await silo.Grains.Consultation(consultationId).GiveVerdict(Varres);
     }

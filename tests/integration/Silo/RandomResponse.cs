@@ -67,8 +67,6 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
             await There.RejectAmendment(By(centres[0]), open.Id, "Ikke nå", none).Succeeds();
         }
 
-        await There.FreezeDraft(By(centres[0]), none).Succeeds();
-        var signing = (await There.RequestSignatures(By(centres[0]), new ReplyDate(Day: null), none)).Value!;
         foreach (var finding in (await There.ListPersonalDataFindings(By(centres[0]).By, false, 0, 100, none)).Value)
         {
             var person = TestCaller.Leader(centres[0], new("per-k3v9x2m7q4w8"));
@@ -77,6 +75,7 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
                 .Succeeds();
         }
 
+        var signing = (await There.RequestSignatures(By(centres[0]), new SigningRequest(Confirmed: []), none)).Value!;
         foreach (var centre in centres)
         {
             await There
@@ -145,8 +144,9 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
                 )
             ).Refusal,
             9 => (await There.ResolveThread(By(by), 1 + _random.Next(5), none)).Refusal,
-            10 => (await There.FreezeDraft(By(centres[0]), none)).Refusal,
-            11 => (await There.RequestSignatures(By(centres[0]), new ReplyDate(Day: null), none)).Refusal,
+            10 or 11 => (
+                await There.RequestSignatures(By(centres[0]), new SigningRequest(Confirmed: []), none)
+            ).Refusal,
             12 => (
                 await There.GiveVerdict(
                     By(by),

@@ -79,6 +79,8 @@ internal static partial class GoldenAnswers
     public static async Task<string> Compare(Release release, Server server, string key, string variant = "")
     {
         List<string> differences = [];
+        var ofOperator = JsonNode.Parse(await File.ReadAllTextAsync(release.Answers(Operator, variant)))!.AsObject();
+        ConvertedResponses converted = new(ofOperator);
         foreach (var audience in new[] { Public, Operator })
         {
             using var client = Client(server, key, audience);
@@ -107,13 +109,10 @@ internal static partial class GoldenAnswers
                     NameLastSignerInReservations(golden);
                 }
 
+                var answer = await Ask(client, address);
+                converted.Reconcile(golden, answer);
                 differences.AddRange(
-                    Differences.Of(
-                        $"{audience}: {address}",
-                        WithoutErasedTags(golden),
-                        await Ask(client, address),
-                        changing
-                    )
+                    Differences.Of($"{audience}: {address}", WithoutErasedTags(golden), answer, changing)
                 );
             }
         }

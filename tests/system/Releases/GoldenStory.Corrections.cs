@@ -219,6 +219,7 @@ internal sealed partial class GoldenStory
                 reason = "Et navn",
             }
         );
+        await Send(HttpMethod.Post, $"{path}/response/reopen", new { reason = "Ny rekkefølge" });
         await Send(HttpMethod.Post, $"{path}/response/sections/2/move", new { before = 1 });
     }
 

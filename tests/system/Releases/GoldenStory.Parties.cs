@@ -40,7 +40,6 @@ internal sealed partial class GoldenStory
         await leader.Press("Det er greit");
         await leader.Press("Vi trekker oss");
         await RecordChangedHeadline();
-        await RecordResumedSignOff();
 
         await leader.Open("/desk/kbt/svar/ny");
         await leader.Press("Lagre", ("tittel", "Ettervern"), ("fra", "Departementet"), ("frist", "2099-03-01"));
@@ -50,48 +49,6 @@ internal sealed partial class GoldenStory
         await leader.Press("Lag det ferdige svaret");
         await leader.Press("Åpne teksten igjen");
         await leader.Press("Lag det ferdige svaret");
-    }
-
-    private async Task RecordResumedSignOff()
-    {
-        var deadline = TestClock.Now.AddDays(60);
-        var path = await Send(
-            "/v1/consultations",
-            new
-            {
-                owner = "kbt",
-                title = "Bolig",
-                issuer = "Staten",
-                deadline,
-            }
-        );
-        var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
-        await Send(HttpMethod.Post, $"{path}/open");
-        await Send(
-            HttpMethod.Post,
-            $"{path}/response",
-            new
-            {
-                lead = "kbt",
-                centres = new[] { "varres" },
-                quorum,
-            }
-        );
-        await Send(HttpMethod.Patch, path, StoppingBefore(days: 900));
-        await WaitUntil($"{path}/response", it => it.GetProperty("state").GetString() == "abandoned");
-        await Send(HttpMethod.Patch, path, StoppingBefore(days: 0));
-
-        static object StoppingBefore(int days) =>
-            new
-            {
-                plan = new
-                {
-                    draftFreezeDays = days,
-                    commentStopDays = days,
-                    signOffStopDays = days,
-                    reminderDays = new[] { 1 },
-                },
-            };
     }
 
     private async Task RecordChangedHeadline()
@@ -119,7 +76,6 @@ internal sealed partial class GoldenStory
                 sections,
             }
         );
-        await Send(HttpMethod.Post, $"{path}/response/freeze");
         await Send(HttpMethod.Post, $"{path}/response/signing");
         await Send(HttpMethod.Put, $"{path}/response/verdicts/varres", new { verdict = "abstain" });
         await Send(HttpMethod.Post, $"{path}/response/reopen", new { reason = "Ny overskrift" });

@@ -307,17 +307,7 @@ internal sealed partial class GoldenStory(HttpClient by)
     /// <summary>One that is answered and given up, one that reminds, and one whose time runs out.</summary>
     private async Task RecordConsultations()
     {
-        var path = await RegisterConsultation(
-            "Besvares",
-            Later,
-            new
-            {
-                draftFreezeDays = 21,
-                commentStopDays = 10,
-                signOffStopDays = 3,
-                reminderDays = new[] { 7, 2 },
-            }
-        );
+        var path = await RegisterConsultation("Besvares", Later, reminderDays: [7, 2]);
         await Send(HttpMethod.Patch, path, new { reference = "26/1", questions = new[] { "Støtter dere forslaget?" } });
         await Send(
             HttpMethod.Put,
@@ -344,37 +334,16 @@ internal sealed partial class GoldenStory(HttpClient by)
 
     private async Task RecordPassedDeadline(Soon soon)
     {
-        var passes = await RegisterConsultation(
-            "Går ut",
-            In(soon.At),
-            new
-            {
-                draftFreezeDays = 0,
-                commentStopDays = 0,
-                signOffStopDays = 0,
-            }
-        );
+        var passes = await RegisterConsultation("Går ut", In(soon.At), reminderDays: []);
         soon.MarkPrepared();
-        await WaitUntil(passes, it =>
-            it.GetProperty("state").GetString() == "closed" && it.GetProperty("response").GetString() == "abandoned"
-        );
+        await WaitUntil(passes, it => it.GetProperty("state").GetString() == "closed");
     }
 
     private async Task RecordReminders(Soon soon)
     {
         // A day in Oslo, which has 23 or 25 hours twice a year.
         var deadline = Oslo.SameLocalTimeDaysBefore(soon.At, -1);
-        var reminds = await RegisterConsultation(
-            "Minner om",
-            In(deadline),
-            new
-            {
-                draftFreezeDays = 0,
-                commentStopDays = 0,
-                signOffStopDays = 0,
-                reminderDays = new[] { 1 },
-            }
-        );
+        var reminds = await RegisterConsultation("Minner om", In(deadline), reminderDays: [1]);
         await StartSigning(reminds);
         soon.MarkPrepared();
         await WaitUntil($"/v1/audit?stream=consultation/{reminds.Split('/')[^1]}&limit=100", json =>
@@ -406,16 +375,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         );
         var key = (await issued.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString();
 
-        var path = await RegisterConsultation(
-            "Sendes",
-            Later,
-            new
-            {
-                draftFreezeDays = 21,
-                commentStopDays = 10,
-                signOffStopDays = 3,
-            }
-        );
+        var path = await RegisterConsultation("Sendes", Later, reminderDays: []);
         await Send(
             HttpMethod.Put,
             $"{path}/response/sections/1",
@@ -424,6 +384,15 @@ internal sealed partial class GoldenStory(HttpClient by)
             "\"1\""
         );
         await RecordReplacement(path, key!);
+        var finding = (await by.GetFromJsonAsync<JsonElement>($"{path}/response/findings"))
+            .GetProperty("items")[0]
+            .GetProperty("id")
+            .GetString();
+        using HttpRequestMessage confirm = new(HttpMethod.Post, $"{path}/response/findings/{finding}/confirm")
+        {
+            Headers = { { "Authorization", $"Bearer {key}" } },
+        };
+        Assert.True((await by.SendAsync(confirm)).IsSuccessStatusCode);
         var hash = await StartSigning(path);
         await Judge(path, "kbt", new { verdict = "sign", read = new[] { new { section = 1, hash } } });
         await Judge(
@@ -436,15 +405,7 @@ internal sealed partial class GoldenStory(HttpClient by)
                 read = new[] { new { section = 1, hash } },
             }
         );
-        var finding = (await by.GetFromJsonAsync<JsonElement>($"{path}/response/findings"))
-            .GetProperty("items")[0]
-            .GetProperty("id")
-            .GetString();
-        using HttpRequestMessage confirm = new(HttpMethod.Post, $"{path}/response/findings/{finding}/confirm")
-        {
-            Headers = { { "Authorization", $"Bearer {key}" } },
-        };
-        Assert.True((await by.SendAsync(confirm)).IsSuccessStatusCode);
+
         await Send(HttpMethod.Post, $"{path}/response/submit", new { format = "markdown", channel = "regjeringen.no" });
         await Send(
             HttpMethod.Patch,
@@ -536,8 +497,8 @@ internal sealed partial class GoldenStory(HttpClient by)
     private static string In(DateTimeOffset at) =>
         at.ToUniversalTime().ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 
-    /// <summary>An open one with the response of two centres begun.</summary>
-    private async Task<string> RegisterConsultation(string title, string deadline, object plan)
+    /// <summary>An open one with a draft by two centres.</summary>
+    private async Task<string> RegisterConsultation(string title, string deadline, int[] reminderDays)
     {
         var path = await Send(
             "/v1/consultations",
@@ -547,7 +508,7 @@ internal sealed partial class GoldenStory(HttpClient by)
                 title,
                 issuer = "Departementet",
                 deadline,
-                plan,
+                plan = new { reminderDays },
                 documents = new[] { new { title = "Notat", url = "https://example.org/notat" } },
             }
         );
@@ -568,13 +529,13 @@ internal sealed partial class GoldenStory(HttpClient by)
                 sections = new[] { new { title = "Innledning", text = "Vi støtter forslaget." } },
             }
         );
+        await Send(HttpMethod.Post, $"{path}/response/reopen", new { reason = "Et utkast først" });
         return path;
     }
 
     /// <summary>Has it signed; gives the hash of its section.</summary>
     private async Task<string> StartSigning(string path)
     {
-        await Send(HttpMethod.Post, $"{path}/response/freeze");
         await Send(HttpMethod.Post, $"{path}/response/signing");
         return (await by.GetFromJsonAsync<JsonElement>($"{path}/response/sections/1")).GetProperty("hash").GetString()!;
     }

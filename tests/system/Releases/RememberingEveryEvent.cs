@@ -24,8 +24,9 @@ public class RememberingEveryEvent
 
     /// <summary>
     /// No program can cause these: days that differed are forgotten a month later, and only an upgrade converts
-    /// repeats. Only a restore loses a schedule, and only the desk closes a registration. Sign-in addresses need a mail
-    /// server, and a reminder to read takes days. Each release has an example (<see cref="Text"/>).
+    /// repeats and responses. Only a restore loses a schedule, and only the desk closes a registration. Sign-in
+    /// addresses need a mail server, and a reminder to read takes days. Each release has an example
+    /// (<see cref="Text"/>).
     /// </summary>
     private static readonly string[] ofALaterDay =
     [
@@ -36,6 +37,7 @@ public class RememberingEveryEvent
         "activity.schedule_confirmed",
         "activity.registration_closed",
         "consultation.readers_reminded",
+        "consultation.response_converted",
         "person.sign_in_address_confirmed",
         "person.sign_in_address_revoked",
     ];

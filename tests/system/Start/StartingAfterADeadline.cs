@@ -38,13 +38,6 @@ public class StartingAfterADeadline
 
     private static async Task<Uri> Opened(HttpClient by, DateTimeOffset deadline)
     {
-        var plan = new
-        {
-            draftFreezeDays = 0,
-            commentStopDays = 0,
-            signOffStopDays = 0,
-            reminderDays = Array.Empty<int>(),
-        };
         using var written = await by.PostAsJsonAsync(
             "/v1/consultations",
             new
@@ -53,7 +46,6 @@ public class StartingAfterADeadline
                 title = "Ny lov",
                 issuer = "Departementet",
                 deadline,
-                plan,
             }
         );
         Assert.Equal(HttpStatusCode.Created, written.StatusCode);

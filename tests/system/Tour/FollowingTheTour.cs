@@ -42,7 +42,7 @@ public class FollowingTheTour
 
         Assert.True(pages.Length >= 6);
         List<string> differences = [];
-        foreach (var page in pages.Append("tests/system/Tour/planned-response.md"))
+        foreach (var page in pages.Append("tests/system/Tour/search.md"))
         {
             differences.Add(await Differences(server, page));
         }

@@ -57,7 +57,7 @@ public class EventsInARestore
         consultation: text_replaced replacement_seen declined reconsidered taken sections_arranged party_added
         consultation: party_changes_seen speakers_chosen headline_changed sign_off_resumed file_fixed
         consultation: amendment_explained amendment_withdrawn reply_date_set readers_reminded nothing_to_add
-        consultation: comment_dismissed
+        consultation: comment_dismissed response_converted
         evaluation: planned codes_made answered closed
         feed: entry_joined entry_changed entry_left entry_pinned entry_unpinned entry_picture_changed
         file: stored

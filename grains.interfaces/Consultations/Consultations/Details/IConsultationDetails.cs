@@ -14,7 +14,7 @@ public interface IConsultationDetails : IGrainWithStringKey
 
     /// <summary>
     /// Changes the consultation. <paramref name="basedOn"/> is the expected revision, or null for any. A new deadline
-    /// moves the milestones, and reopens what the old one had closed. Idempotent.
+    /// moves the reminders, and reopens what the old one had closed. Idempotent.
     /// </summary>
     [Alias("change")]
     Task<Outcome<ConsultationView>> Change(
@@ -56,8 +56,8 @@ public interface IConsultationDetails : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Starts the joint response and names its lead centre. For staff of the centre that added the consultation, and of
-    /// those that coordinate the national network.
+    /// Opens the consultation, starts the joint response and names its lead centre. For staff of the centre that added
+    /// the consultation, and of those that coordinate the national network.
     /// </summary>
     [Alias("begin-response")]
     Task<Outcome<ResponseView>> BeginResponse(Command command, NewResponse response, CancellationToken cancellation);

@@ -22,8 +22,7 @@ public interface IConsultationPrivacy : IGrainWithStringKey
 
     /// <summary>
     /// Returns findings of possible personal data, first in sections and then in verdicts, after a cursor, at most
-    /// <paramref name="limit"/>; optionally only confirmed or unconfirmed ones. Findings in hidden verdicts are hidden
-    /// too.
+    /// <paramref name="limit"/>; optionally only confirmed or unconfirmed ones.
     /// </summary>
     [Alias("list-personal-data-findings")]
     Task<Outcome<ImmutableArray<FindingView>>> ListPersonalDataFindings(

@@ -1,28 +1,17 @@
 namespace NetworkBackend.Consultations;
 
-/// <summary>Sign-off: freezing the text, and collecting the parties' verdicts.</summary>
+/// <summary>Sign-off: asking for and collecting the parties' verdicts.</summary>
 [Alias("consultation-signing")]
 public interface IConsultationSigning : IGrainWithStringKey
 {
-    /// <summary>Freezes the text; from then on it changes only by amendments. Idempotent.</summary>
-    [Alias("freeze-draft")]
-    Task<Outcome<ResponseView>> FreezeDraft(Command command, CancellationToken cancellation);
-
     /// <summary>
-    /// Starts sign-off, in which centres give their verdicts, and sets any reply date in the same transaction.
-    /// Idempotent.
-    /// </summary>
-    [Alias("request-signatures")]
-    Task<Outcome<ResponseView>> RequestSignatures(Command command, ReplyDate replyDate, CancellationToken cancellation);
-
-    /// <summary>
-    /// Confirms findings and freezes the text or starts sign-off, in one transaction. While a section has other
+    /// Confirms findings and asks the parties for their verdicts, in one transaction. While a section has other
     /// findings, only the confirmations are recorded, and it returns <c>response.findings_open</c>. Idempotent.
     /// </summary>
-    [Alias("approve-findings-and-advance-phase")]
-    Task<Outcome<ResponseView>> ApproveFindingsAndAdvancePhase(
+    [Alias("request-signatures")]
+    Task<Outcome<ResponseView>> RequestSignatures(
         Command command,
-        ReviewedStep review,
+        SigningRequest request,
         CancellationToken cancellation
     );
 
@@ -34,12 +23,6 @@ public interface IConsultationSigning : IGrainWithStringKey
         GivenVerdict verdict,
         CancellationToken cancellation
     );
-
-    /// <summary>
-    /// Ends sign-off when the quorum is reached, without the verdicts that are missing. For the lead. Idempotent.
-    /// </summary>
-    [Alias("end-signing")]
-    Task<Outcome<ResponseView>> EndSigning(Command command, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the response to drafting, with a reason. Verdicts remain, but a signature lapses when a section changes.

@@ -71,7 +71,6 @@ internal sealed class CommentDecisions(Consultation jointText, Caller by, DateTi
         return new CommentDecisions(after, by, now).WriteToAll(message, text, replied: []);
     }
 
-    /// <summary>A message changes no text, so it can also be sent while a plan takes no comments.</summary>
     public Refusal? CheckCanWriteToAll() =>
         Response.CheckIsLead(by)
         ?? Work.ClosedRefusal

@@ -184,7 +184,7 @@ internal sealed class ThreadReader(
         foreach (var thread in threads.Where(it => it.Comments.Any(isWanted)))
         {
             var awaited = thread.FindAwaitedParties();
-            var takesAnswers = Response.IsOpenForDiscussion || thread.Subject is { IsMessage: true };
+            var takesAnswers = Response.IsUnderWay || thread.Subject is { IsMessage: true };
             foreach (var row in thread.Comments.Where(isWanted))
             {
                 CommentView view = new(

@@ -6,7 +6,7 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>Registering a consultation, and changing its profile, deadline and plan.</summary>
+/// <summary>Registering a consultation, and changing its profile, deadline and reminders.</summary>
 internal sealed partial record Consultation
 {
     private ConsultationDetails Details => new(Profile, Deadline, Rule);
@@ -57,7 +57,7 @@ internal sealed partial record Consultation
     }
 
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>
-    public Decision<ConsultationEvent> ChangeAndResumeSignOff(
+    public Decision<ConsultationEvent> Change(
         Caller by,
         long? basedOn,
         ConsultationChange change,
@@ -65,14 +65,7 @@ internal sealed partial record Consultation
         ConsultationContext context
     ) =>
         ChangeDetails(by, basedOn, change, now, context.IsNationalCoordinator)
-            .Then(events => With(events).ResumeSignOffIfExtended(EnforcedTimeLimits, now))
             .WithFallbackRefusal(context.CheckCanPublishInNetwork());
-
-    private Decision<ConsultationEvent> ResumeSignOffIfExtended(ConsultationPlan before, DateTimeOffset now)
-    {
-        var hasMoreTime = EnforcedTimeLimits.SignOffStop > before.SignOffStop && EnforcedTimeLimits.SignOffStop > now;
-        return hasMoreTime && State == ConsultationState.Open ? Response.ResumeSignOff() : Decision.AlreadySo;
-    }
 
     private Decision<ConsultationEvent> ChangeDetails(
         Caller by,
@@ -95,7 +88,7 @@ internal sealed partial record Consultation
             return timeRefusal;
         }
 
-        var wantedDetails = DetailsAfter(change, now);
+        var wantedDetails = DetailsAfter(change);
 
         // A text must be ready by its deadline, or by its oral hearing if that is later.
         var movesDate = wantedDetails.ReadyBy != ResponseReadyBy;
@@ -168,11 +161,6 @@ internal sealed partial record Consultation
             return ConsultationRefusals.FileIsFixed;
         }
 
-        if (changesHeadline && Response.IsLockedForSigning)
-        {
-            return ConsultationRefusals.BeingSigned;
-        }
-
         ConsultationChanged changed = new(wantedDetails.Profile, wantedDetails.Deadline, wantedDetails.Rule)
         {
             By = by.Organisation,
@@ -197,7 +185,7 @@ internal sealed partial record Consultation
         CheckIsOwnerOrLead(by, coordinates) is null
         && (Response.State == ResponseState.Submitted || !IsManuallyClosedFor(by));
 
-    private ConsultationChanged ProfileChangedEvent(ConsultationProfile profile) =>
+    public ConsultationChanged ProfileChangedEvent(ConsultationProfile profile) =>
         new(profile, Deadline, Rule, LeftToOperator);
 
     /// <summary>The lead corrects the details for as long as it works on the text.</summary>
@@ -220,20 +208,14 @@ internal sealed partial record Consultation
         };
         var deadline = DeadlineAfterChange(profile.HeldAt, ConsultationDetails.InstantOf(request.Deadline));
         var isUnplannedOpEd = profile.Kind == JointTextKind.OpEd && request.Rule == PlanRule.Usual;
-        return new(profile, deadline, isUnplannedOpEd ? Planning.RuleWithoutAutomaticSteps : request.Rule);
+        return new(profile, deadline, isUnplannedOpEd ? Planning.RuleWithoutReminders : request.Rule);
     }
 
-    /// <summary>A date that would end the current step at once gets a plan that fits the days that are left.</summary>
-    private ConsultationDetails DetailsAfter(ConsultationChange change, DateTimeOffset now)
+    private ConsultationDetails DetailsAfter(ConsultationChange change)
     {
         var profile = ProfileAfter(change);
         var deadline = DeadlineAfterChange(profile.HeldAt, ConsultationDetails.InstantOf(change.Deadline));
-        var readyBy = profile.ReadyBy(deadline);
-        var isCutShort =
-            Response.IsUnderWay
-            && Response.WouldCutStepShort(EnforcedTimeLimits, Planning.CalculatePlan(readyBy, Rule), now);
-        var fitted = isCutShort ? Planning.FitRuleToTimeLeft(readyBy, Rule, now) : Rule;
-        return new(profile, deadline, change.Rule ?? fitted);
+        return new(profile, deadline, change.Rule ?? Rule);
     }
 
     private ConsultationProfile ProfileAfter(ConsultationChange change)
@@ -263,12 +245,11 @@ internal sealed partial record Consultation
             _ when profile.Documents.Any(it => !HttpUrl.IsValid(it.Url)) => ConsultationRefusals.DocumentNotAnAddress,
             { HeldAt: not null, Kind: not JointTextKind.OralHearing } => ConsultationRefusals.NotOral,
             { NotesDue: not null, Kind: not JointTextKind.OralHearing } => ConsultationRefusals.NotOral,
-            { Kind: JointTextKind.OpEd } when rule != Planning.RuleWithoutAutomaticSteps =>
-                ConsultationRefusals.NoSchedule,
+            { Kind: JointTextKind.OpEd } when rule != Planning.RuleWithoutReminders => ConsultationRefusals.NoSchedule,
             _ when !profile.Topics.All(RecoveryTopic.Keys.Contains) => ConsultationRefusals.UnknownTopic,
             _ when RemovedFrom.HasNetwork(profile.Network) => NetworkRefusals.Removed,
-            _ when !Planning.IsInOrder(rule) => ConsultationRefusals.PlanOutOfOrder,
-            _ when !Planning.AreRemindersBeforeSignOffStop(rule) => ConsultationRefusals.RemindersOutOfReach,
+            _ when Planning.HasStops(rule) && rule != Rule => ConsultationRefusals.NoTimetable,
+            _ when !Planning.AreRemindersBeforeDeadline(rule) => ConsultationRefusals.RemindersOutOfReach,
             _ when ConsultationProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
             _ when deadline > profile.HeldAt => ConsultationRefusals.DeadlineAfterHearing,
             _ => null,

@@ -3,7 +3,7 @@ using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>What differs between the kinds of joint texts: who sees them, and which time limits apply.</summary>
+/// <summary>What differs between the kinds of joint texts: who sees them, and which dates apply.</summary>
 /// <remarks>
 /// <para>The three kinds of joint text (consultation responses, op-eds and notes for oral hearings) share one type of
 /// grain. For an oral hearing, the server records which organisations will speak, and not which people, so that no
@@ -20,15 +20,9 @@ internal sealed partial record Consultation
     [JsonIgnore]
     public DateTimeOffset ResponseReadyBy => Profile.ReadyBy(Deadline);
 
-    /// <summary>The planned times that people are shown.</summary>
     [JsonIgnore]
-    public ConsultationPlan DisplayedMilestones =>
+    public ConsultationPlan Plan =>
         Deadline == default ? new(default, default, default) : Planning.CalculatePlan(ResponseReadyBy, Rule);
-
-    /// <summary>The time limits that decisions enforce.</summary>
-    [JsonIgnore]
-    public ConsultationPlan EnforcedTimeLimits =>
-        Response.Rules.HasAutomaticStops ? DisplayedMilestones : Planning.UnlimitedPlan;
 
     /// <summary>When the parties should have answered. Signing goes on after written notes were due.</summary>
     [JsonIgnore]
@@ -52,16 +46,12 @@ internal sealed partial record Consultation
         Func<Consultation, Decision<ConsultationEvent>> decide
     ) => decide(None).WithFallbackRefusal(ConsultationRefusals.NotFound);
 
-    /// <summary>The rule for work that begins now.</summary>
-    public PlanRule PlanRuleStartingAt(DateTimeOffset now) =>
-        IsOpEd ? Rule : Planning.FitRuleToTimeLeft(ResponseReadyBy, Rule, now);
+    public bool IsResponseOverdue(DateTimeOffset now) => !IsOpEd && now > ResponseReadyBy;
 
     private bool IsOralHearing => Profile.Kind == JointTextKind.OralHearing;
 
-    private bool AreNotesDueFirst => Profile.NotesDue < DisplayedMilestones.SignOffStop;
-
     private DateTimeOffset UsualAnswersDueAt =>
-        AreNotesDueFirst ? Profile.NotesDue!.Value : DisplayedMilestones.SignOffStop;
+        Profile.NotesDue < ResponseReadyBy ? Profile.NotesDue.Value : ResponseReadyBy;
 
     private bool IsReplyDateFirst => Response.ReplyRound.DueAt() <= UsualAnswersDueAt;
 
@@ -69,15 +59,11 @@ internal sealed partial record Consultation
     private ImmutableArray<DateTimeOffset> ReminderTimes =>
         IsOpEd
             ? Response.ReplyRound.ReminderTimes(usual: [], PlanRule.Usual, IsReplyDateFirst)
-            : Response.ReplyRound.ReminderTimes(UsualReminderTimes, Rule, IsReplyDateFirst);
-
-    private ImmutableArray<DateTimeOffset> UsualReminderTimes =>
-        AreNotesDueFirst
-            ? Planning.ReminderTimes(UsualAnswersDueAt, Rule with { SignOffStopDays = 0 })
-            : Planning.ReminderTimes(ResponseReadyBy, Rule);
-
-    /// <summary>Such notes can be published after the hearing too, because they say what the speakers said.</summary>
-    private bool HasAgreedHearingNotes => IsOralHearing && Response.State == ResponseState.Ready;
+            : Response.ReplyRound.ReminderTimes(
+                Planning.ReminderTimes(UsualAnswersDueAt, Rule),
+                Rule,
+                IsReplyDateFirst
+            );
 
     /// <summary>
     /// A hearing without a deadline of its own has its time as that, and nobody can ask to take part after it.
@@ -108,15 +94,6 @@ internal sealed partial record Consultation
 
         return change.Profile.HeldAt == Profile.HeldAt ? response : response.WithHearingMoved(change.By);
     }
-
-    /// <summary>Nothing but the plan ends a sign-off at the very instant of its stop.</summary>
-    private JointResponse ResponseAfter(SignOffEnded ended) =>
-        Response.With(ended) with
-        {
-            StoppedInState = ended.At == EnforcedTimeLimits.SignOffStop ? Response.State : null,
-        };
-
-    private bool IsResponseOverdue(DateTimeOffset now) => !IsOpEd && now > ResponseReadyBy;
 
     /// <summary>
     /// No deadline closes an op-ed. Its owner becomes public now, so that has to be one of those who signed.

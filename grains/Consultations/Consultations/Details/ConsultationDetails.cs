@@ -4,7 +4,7 @@ using NetworkBackend.Shared.Calendars;
 namespace NetworkBackend.Consultations;
 
 /// <summary>
-/// All that is entered about a consultation: its description, its deadline and the rule for its plan.
+/// All that is entered about a consultation: its description, its deadline and the rule for its reminders.
 /// </summary>
 internal sealed record ConsultationDetails(ConsultationProfile Profile, DateTimeOffset Deadline, PlanRule Rule)
 {

@@ -44,7 +44,7 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         return await outcome.Then(it => BuildView(it, command.By, cancellation));
 
         Decision<ConsultationEvent> Decide(Consultation consultation) =>
-            consultation.ChangeAndResumeSignOff(command.By, basedOn, change, Clock.Now(), context);
+            consultation.Change(command.By, basedOn, change, Clock.Now(), context);
 
         Task<ErasurePlan<ConsultationEvent>> PlanErasure(
             Consultation before,

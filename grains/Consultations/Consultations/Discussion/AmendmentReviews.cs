@@ -43,7 +43,7 @@ internal sealed class AmendmentReviews(
             var amendment = review.Amendment;
             ThreadSubject subject = new() { Amendment = amendment.Id, Author = amendment.Organisation };
             CommentThread thread = new(response, amendment.Section, subject, Comments: []);
-            var isWaiting = amendment.State == AmendmentState.Open && response.IsOpenForDiscussion;
+            var isWaiting = amendment.State == AmendmentState.Open && response.IsUnderWay;
             var deciders = isWaiting ? response.PartiesResponsibleFor(amendment.Section) : [];
             return review with
             {

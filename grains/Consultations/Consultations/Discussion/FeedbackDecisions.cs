@@ -11,12 +11,7 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
     private JointResponse Response => jointText.Response;
 
     private bool IsDraftWithoutRequest =>
-        Response
-            is {
-                State: ResponseState.Drafting or ResponseState.Frozen,
-                WaitsForReview: true,
-                ReplyRound.Feedback: FeedbackRequest.None
-            };
+        Response is { State: ResponseState.Drafting, WaitsForReview: true, ReplyRound.Feedback: FeedbackRequest.None };
 
     /// <summary>Follows the step that asks the parties, so they have been told no other date.</summary>
     public Decision<ConsultationEvent> SetFirstReplyDate(DateOnly? day)
@@ -26,8 +21,7 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
             return Decision.AlreadySo;
         }
 
-        var refusal = CheckHasNoStops() ?? CheckIsComingDay(day);
-        if (refusal is not null)
+        if (CheckIsComingDay(day) is { } refusal)
         {
             return refusal;
         }
@@ -75,7 +69,7 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
         {
             { } refusal => refusal,
             _ when !Response.IsUnderWay => ConsultationRefusals.NotUnderWay,
-            _ => CheckHasNoStops(),
+            _ => null,
         };
 
     public Decision<ConsultationEvent> ReplyNothingToAdd(OrganisationId party, long? readVersion = null) =>
@@ -114,13 +108,12 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
         return CheckAuthorCanChange(amendment) is { } refusal ? refusal : new AmendmentWithdrawn(amendment!.Id);
     }
 
-    /// <summary>An open amendment came in time, so the comment stop does not apply to it.</summary>
     public Refusal? CheckAuthorCanChange(AmendmentView? amendment) =>
         CheckIsAuthor(amendment) switch
         {
             { } refusal => refusal,
             _ when Response.OpenAmendments.All(it => it.Id != amendment!.Id) => ConsultationRefusals.AmendmentDecided,
-            _ => Response.CheckCanDiscuss(jointText.WorkContextFor(by, now).WithoutTimeLimits()),
+            _ => Response.CheckCanDiscuss(jointText.WorkContextFor(by, now)),
         };
 
     private Refusal? CheckIsAuthor(AmendmentView? amendment) =>
@@ -131,8 +124,6 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
             _ when !by.IsOperator && by.Organisation != amendment.Organisation => ConsultationRefusals.NotTheAuthor,
             _ => null,
         };
-
-    private Refusal? CheckHasNoStops() => Response.Rules.HasAutomaticStops ? ConsultationRefusals.FollowsPlan : null;
 
     private Refusal? CheckIsComingDay(DateOnly? day)
     {

@@ -50,7 +50,7 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>
-    /// Proposes an amendment again. An open one came in time, so the comment stop does not apply to it.
+    /// Proposes an amendment again.
     /// </summary>
     /// <param name="old">The amendment that collides.</param>
     /// <param name="renewed">The same changes on a later version; null if it does not collide with that.</param>
@@ -68,7 +68,7 @@ internal sealed partial record JointResponse
             _ when !work.By.IsOperator && work.By.Organisation != old.Organisation => ConsultationRefusals.NotTheAuthor,
             _ when renewed is null || isClosedMeanwhile || RenewedAmendments.Contains(old.Id) =>
                 ConsultationRefusals.NothingToRenew,
-            _ => ProposeAmendment(isOpen ? work.WithoutTimeLimits() : work, renewed with { Renews = old.Id }),
+            _ => ProposeAmendment(work, renewed with { Renews = old.Id }),
         };
     }
 
@@ -146,8 +146,8 @@ internal sealed partial record JointResponse
         IsCurrentSection(section) || (CheckSectionExists(section) is null && Threads.SubjectOf(thread) is not null);
 
     /// <summary>
-    /// Why the caller cannot accept or reject an amendment; null if they can. Open to the section's contributors, also
-    /// after the comment stop.
+    /// Why the caller cannot accept or reject an amendment; null if they can. In a draft, the section's
+    /// contributors can.
     /// </summary>
     public Refusal? CheckCanDecideAmendment(ResponseWorkContext work, int id)
     {
@@ -162,22 +162,20 @@ internal sealed partial record JointResponse
         {
             null when wasProposed => ConsultationRefusals.AmendmentDecided,
             null => ConsultationRefusals.NoAmendment,
-            _ when !IsOpenForDiscussion => ConsultationRefusals.NotDiscussed,
-            _ when IsSigningWhileEditable => CheckIsLead(work.By),
+            _ when !IsUnderWay => ConsultationRefusals.NotDiscussed,
+            _ when AcceptsVerdicts => CheckIsLead(work.By),
             var open => CheckIsContributor(work.By, Sections[open.Section - 1]),
         };
     }
 
     /// <summary>
-    /// Why the caller cannot comment or propose amendments. All participants can, until the comment stop and while the
-    /// text can still change.
+    /// Why the caller cannot comment or propose amendments. All participants can, while the text can change.
     /// </summary>
     public Refusal? CheckCanDiscuss(ResponseWorkContext work) =>
         (CheckIsPartyEditor(work.By) ?? work.ClosedRefusal) switch
         {
             { } refusal => refusal,
-            _ when !IsOpenForDiscussion => ConsultationRefusals.NotDiscussed,
-            _ when work.Now > work.TimeLimits.CommentStop && !work.By.IsOperator => ConsultationRefusals.CommentsOver,
+            _ when !IsUnderWay => ConsultationRefusals.NotDiscussed,
             _ => null,
         };
 

@@ -64,7 +64,7 @@ internal sealed record ReplyRound
     {
         var times =
             isDueFirst && DueAt() is { } due
-                ? [.. Planning.ReminderTimes(due, Planning.WithRemindersOnly(rule)), .. usual.Where(it => it > due)]
+                ? [.. Planning.ReminderTimes(due, rule), .. usual.Where(it => it > due)]
                 : usual;
         return times.RemoveAll(it => it <= QuietUntil);
     }

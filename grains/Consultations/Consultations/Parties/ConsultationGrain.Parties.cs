@@ -131,7 +131,6 @@ internal sealed partial class ConsultationGrain : IConsultationParties
         var consultation = commit.State;
         var contributions = await Contributions.Read(readModel, Id, consultation.Response, cancellation);
         var unanswered = contributions.WaitingFor(organisation);
-        ImmutableArray<int> sections = [.. unanswered.Select(it => it.Section).Distinct().Order()];
         PartyDiscussion ownDiscussion = new(
             unanswered,
             HasReplied: contributions.ReplyOf(organisation) != FeedbackReply.Pending
@@ -149,7 +148,7 @@ internal sealed partial class ConsultationGrain : IConsultationParties
             steps = [.. steps.Select(since.WithCauseOfStep)];
         }
 
-        return new ResponseSteps(steps, sections)
+        return new ResponseSteps(steps)
         {
             PartyChanges = consultation.Response.ChangesUnseenBy(organisation),
             Replaced =

@@ -20,10 +20,9 @@ internal sealed partial record JointResponse
     public ImmutableArray<OrganisationId> Speakers =>
         Kind == JointTextKind.OralHearing && ChosenSpeakers.IsEmpty ? [Lead] : ChosenSpeakers;
 
-    /// <summary>The speakers that the document may name: those who signed, as far as that is no secret.</summary>
+    /// <summary>The speakers that the document may name: those who signed.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> NamedSpeakers =>
-        ShowsVerdictsToAllParties ? Speakers.Intersect(ValidSignatures.Select(it => it.Centre)) : [];
+    public IEnumerable<OrganisationId> NamedSpeakers => Speakers.Intersect(ValidSignatures.Select(it => it.Centre));
 
     private Refusal? SubmittedOrFixedRefusal =>
         this switch
@@ -42,8 +41,7 @@ internal sealed partial record JointResponse
         bool tellsOnlyParty = false
     )
     {
-        var resumesSignOff = IsUnderWay && SignOff != SignOffOutcome.None && work.Now <= work.TimeLimits.SignOffStop;
-        PartyAdded added = new(party, work.By.Organisation, resumesSignOff) { TellsOnlyParty = tellsOnlyParty };
+        PartyAdded added = new(party, work.By.Organisation, ResumesSignOff: false) { TellsOnlyParty = tellsOnlyParty };
         return (CheckCanChangeParties(work.By) ?? work.ClosedRefusal) switch
         {
             { } refusal => refusal,
@@ -240,7 +238,7 @@ internal sealed partial record JointResponse
             UnseenChanges = UnseenChanges.RemoveAll(it => it.Recipient == party),
         };
 
-        // An outcome that rested on this signature is void. The sign-off goes on, or is due to be decided again.
+        // In events of earlier releases, an outcome that rested on this signature is void.
         if (IsUnderWay && after.QuorumOutcome != SignOff)
         {
             after = after with { SignOff = SignOffOutcome.None };

@@ -70,8 +70,7 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
 
         var response = Committed.Response;
         var page = response
-            .FindingsShownTo(by)
-            .Index()
+            .PersonalDataFindings.Index()
             .Skip(after)
             .Where(one => confirmed is null || response.ConfirmedFindings.Contains(one.Item.Finding.Id) == confirmed)
             .Take(limit);

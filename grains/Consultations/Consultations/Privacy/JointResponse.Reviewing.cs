@@ -16,7 +16,7 @@ internal sealed partial record JointResponse
 
     /// <summary>Why a request that confirms nothing cannot ask the parties yet; null if it can.</summary>
     public Refusal? CheckSectionFindingsConfirmed() =>
-        WaitsForReview && !AreSectionFindingsConfirmed ? ConsultationRefusals.FindingsOpen : null;
+        AreSectionFindingsConfirmed ? null : ConsultationRefusals.FindingsOpen;
 
     /// <summary>
     /// Ignores findings that no longer exist: a colleague can have removed a passage since it was shown.
@@ -25,7 +25,7 @@ internal sealed partial record JointResponse
     {
         Decision<ConsultationEvent> decision = Decision.AlreadySo;
         var reviewed = this;
-        foreach (var id in findings.Intersect(FindingsShownTo(by).Select(it => it.Finding.Id)))
+        foreach (var id in findings.Intersect(PersonalDataFindings.Select(it => it.Finding.Id)))
         {
             var confirmation = reviewed.RecordConfirmation(by, id);
             decision = decision.Then(_ => confirmation);
@@ -36,38 +36,24 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>
-    /// Confirms findings, and takes the step if none are left. A step that is impossible anyway confirms nothing.
+    /// Confirms findings, and asks the parties if none are left. If they cannot be asked anyway, it confirms nothing.
     /// </summary>
-    public Decision<ConsultationEvent> ConfirmFindingsAndAdvance(ResponseWorkContext work, ReviewedStep review)
+    public Decision<ConsultationEvent> ConfirmFindingsAndBeginSigning(ResponseWorkContext work, SigningRequest request)
     {
-        var step = StepFrom(this);
-        var decision = step.Refusal ?? ConfirmFindings(work.By, review.Confirmed);
+        var step = BeginSigning(work);
+        var decision = step.Refusal ?? ConfirmFindings(work.By, request.Confirmed);
         var reviewed = With(decision.Events);
         return reviewed.AreSectionFindingsConfirmed || step.Events.IsEmpty
-            ? decision.Then(_ => StepFrom(reviewed))
+            ? decision.Then(_ => reviewed.BeginSigning(work))
             : decision.WithFallbackRefusal(decision.Events.IsEmpty ? ConsultationRefusals.FindingsOpen : null);
-
-        Decision<ConsultationEvent> StepFrom(JointResponse state) =>
-            review.Step == LockingStep.Freeze ? state.FreezeDraft(work) : state.BeginSigning(work);
     }
 
-    /// <summary>True if a step only confirms findings, because others still hold it up.</summary>
-    public bool LeavesFindingsOpen(ReviewedStep review)
+    /// <summary>True if a request only confirms findings, because others still hold it up.</summary>
+    public bool LeavesFindingsOpen(SigningRequest request)
     {
         var open = CurrentSections.SelectMany(it => it.Findings).Select(it => it.Id).Except(ConfirmedFindings);
-        return !AcceptsVerdicts && open.Except(review.Confirmed).Any();
+        return !AcceptsVerdicts && open.Except(request.Confirmed).Any();
     }
-
-    /// <summary>
-    /// Refuses a step that <see cref="ConfirmFindingsAndAdvance"/> left out. Its confirmations stay recorded.
-    /// </summary>
-    public static Refusal? CheckStepWasTaken(LockingStep step, ResponseState? after) =>
-        after switch
-        {
-            ResponseState.Drafting => ConsultationRefusals.FindingsOpen,
-            ResponseState.Frozen when step == LockingStep.BeginSigning => ConsultationRefusals.FindingsOpen,
-            _ => null,
-        };
 
     public static Refusal? CheckCanPreviewStatement(Caller by, OrganisationId party) =>
         by.MayLead(party) ? null : ConsultationRefusals.NotALeader;

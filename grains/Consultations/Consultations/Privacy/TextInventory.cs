@@ -118,7 +118,7 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
         }
 
         var isReplaced = LastVerdictWith(text) is null;
-        return response.ShowsVerdictsToAllParties && (!isReplaced || response.CheckCanRedact(by) is null);
+        return !isReplaced || response.CheckCanRedact(by) is null;
     }
 
     private TextPart PartOf(RecordedText text) => new(KindOf(text), text.PartNumber, text.StatementAuthor);

@@ -3,55 +3,35 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>Sign-off: freezing the text, and collecting the parties' verdicts.</summary>
+/// <summary>Sign-off: asking for and collecting the parties' verdicts.</summary>
 internal sealed partial class ConsultationGrain : IConsultationSigning
 {
-    public Task<Outcome<ResponseView>> FreezeDraft(Command command, CancellationToken cancellation) =>
-        RecordAndViewResponse(
-            command,
-            it => it.Response.FreezeDraft(WorkContextFor(it, command)),
-            AppendExtras.None,
-            cancellation
-        );
-
-    public Task<Outcome<ResponseView>> RequestSignatures(
+    public async Task<Outcome<ResponseView>> RequestSignatures(
         Command command,
-        ReplyDate replyDate,
-        CancellationToken cancellation
-    ) =>
-        RecordAndViewResponse(
-            command,
-            it =>
-                it.BeginSigning(WorkContextFor(it, command))
-                    .Then(events => FeedbackFor(it, command).SetReplyDateAfter(events, replyDate.Day)),
-            AppendExtras.None,
-            cancellation
-        );
-
-    public async Task<Outcome<ResponseView>> ApproveFindingsAndAdvancePhase(
-        Command command,
-        ReviewedStep review,
+        SigningRequest request,
         CancellationToken cancellation
     )
     {
-        var (_, message, invalid) = ResponseTexts.NormaliseTextForStorage(review.Message);
+        var (_, message, invalid) = ResponseTexts.NormaliseTextForStorage(request.Message);
         if (invalid is not null)
         {
             return invalid;
         }
 
         // No erasure would reach a text that was stored without its event.
-        message = Committed.Response.LeavesFindingsOpen(review) ? [] : message;
+        message = Committed.Response.LeavesFindingsOpen(request) ? [] : message;
         var outcome = await RecordAndViewResponse(
             command,
             it =>
-                it.Response.ConfirmFindingsAndAdvance(WorkContextFor(it, command), review)
-                    .Then(events => FeedbackFor(it, command).SetReplyDateAfter(events, review.ReplyBy))
+                it.Response.ConfirmFindingsAndBeginSigning(WorkContextFor(it, command), request)
+                    .Then(events => FeedbackFor(it, command).SetReplyDateAfter(events, request.ReplyBy))
                     .Then(events => CommentsFor(it, command).WriteToAllAfter(events, message.FirstOrDefault())),
             ExtrasWithTexts(message),
             cancellation
         );
-        return JointResponse.CheckStepWasTaken(review.Step, outcome.Value?.State) ?? outcome;
+
+        // If findings hold the signing, the confirmations stay recorded.
+        return outcome.Value?.State == ResponseState.Drafting ? ConsultationRefusals.FindingsOpen : outcome;
     }
 
     public async Task<Outcome<ResponseView>> GiveVerdict(
@@ -115,14 +95,6 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
         );
     }
 
-    public Task<Outcome<ResponseView>> EndSigning(Command command, CancellationToken cancellation) =>
-        RecordAndViewResponse(
-            command,
-            it => it.Response.EndSigning(WorkContextFor(it, command)),
-            AppendExtras.None,
-            cancellation
-        );
-
     public Task<Outcome<ResponseView>> ReturnToDrafting(
         Command command,
         string reason,
@@ -149,7 +121,7 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
         }
 
         UnreadChanges changes = new(readModel, texts, Id, Committed.Response);
-        return Committed.Response.VerdictShownTo(by, party) is { } verdict
+        return Committed.Response.FindVerdictOf(party) is { } verdict
             ? await changes.FindSinceVerdict(verdict, cancellation)
             : await changes.FindSinceReply(Journal.Stream, party, cancellation);
     }
@@ -166,7 +138,7 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
         }
 
         var response = Committed.Response;
-        if (response.VerdictShownTo(by, centre) is not { } verdict)
+        if (response.FindVerdictOf(centre) is not { } verdict)
         {
             return ConsultationRefusals.NoVerdictGiven;
         }

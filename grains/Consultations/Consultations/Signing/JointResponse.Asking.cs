@@ -5,18 +5,17 @@ namespace NetworkBackend.Consultations;
 /// <summary>A text that its lead finishes: the parties are asked at once, and a correction asks them again.</summary>
 /// <remarks>
 /// <para>Centres often do not agree on a text until the evening before the consultation's deadline. If signatures were
-/// due on a fixed, earlier date, it would then be too late to sign. In the usual workflow (<c>leadFinishes</c>), the
-/// lead therefore asks each party whether it endorses the text, and decides itself when to stop collecting answers. The
-/// lead can still correct the text during that time. The other workflow follows a fixed schedule, called a plan, and is
-/// supported because existing API clients rely on it.</para>
+/// due on a fixed, earlier date, it would then be too late to sign. The lead therefore asks each party whether it
+/// endorses the text, and decides itself when to stop collecting answers. The lead can still correct the text during
+/// that time.</para>
 /// <para>Rejected alternative: Keep signatures valid after a small correction. One word can reverse the meaning of a
 /// sentence, and signing again takes only two taps.</para>
 /// <para>Rejected alternative: Treat the lead as having signed when it asks the other parties to sign. Staff with the
 /// role editor can ask the parties, but only staff with the role leader may sign for a centre.</para>
 /// <para>Rejected alternative: Discard a party's refusal to sign when the text is corrected. The lead could get rid of
 /// a refusal by moving a comma.</para>
-/// <para>Rejected alternative: Omit refusals from the submitted letter if fewer parties sign than required, as the
-/// workflow with a plan does. The lead could hide every refusal by requiring the signatures of all parties.</para>
+/// <para>Rejected alternative: Omit refusals from the submitted letter if fewer parties sign than required. The lead
+/// could hide every refusal by requiring the signatures of all parties.</para>
 /// </remarks>
 internal sealed partial record JointResponse
 {
@@ -25,27 +24,14 @@ internal sealed partial record JointResponse
 
     /// <summary>True while verdicts, discussion and the lead's corrections go on side by side.</summary>
     [JsonIgnore]
-    public bool IsSigningWhileEditable => Rules.CanCorrectWhileSigning && AcceptsVerdicts;
-
-    [JsonIgnore]
-    public bool AcceptsVerdicts =>
-        State is ResponseState.Signing or ResponseState.Ready && SignOff == SignOffOutcome.None;
-
-    /// <summary>True while the text has to be reopened before it can change.</summary>
-    [JsonIgnore]
-    public bool IsLockedForSigning => State is ResponseState.Signing or ResponseState.Ready && !IsSigningWhileEditable;
-
-    [JsonIgnore]
-    public bool IsOpenForDiscussion =>
-        State is ResponseState.Drafting or ResponseState.Frozen || IsSigningWhileEditable;
+    public bool AcceptsVerdicts => State is ResponseState.Signing or ResponseState.Ready;
 
     [JsonIgnore]
     public bool HasText => CurrentSections.Any(it => it.Bytes > 0);
 
     /// <summary>True while the parties are asked to read a draft.</summary>
     [JsonIgnore]
-    public bool AsksForFeedback =>
-        State is ResponseState.Drafting or ResponseState.Frozen && HasText && !AsksNobodyToRead;
+    public bool AsksForFeedback => State == ResponseState.Drafting && HasText && !AsksNobodyToRead;
 
     private bool AsksNobodyToRead => WaitsForReview && ReplyRound.Feedback != FeedbackRequest.Made;
 
@@ -65,7 +51,7 @@ internal sealed partial record JointResponse
                 }
 
                 return reviewed
-                    .BeginSigning(new ResponseWorkContext(by, now, Planning.UnlimitedPlan, ClosedRefusal: null))
+                    .BeginSigning(new ResponseWorkContext(by, now, ClosedRefusal: null))
                     .WithFallbackRefusal(
                         reviewed.AreSectionFindingsConfirmed ? null : ConsultationRefusals.FindingsOpen
                     );
@@ -95,7 +81,7 @@ internal sealed partial record JointResponse
         IEnumerable<FindingId> confirmed
     )
     {
-        if (!IsSigningWhileEditable)
+        if (!AcceptsVerdicts)
         {
             return events;
         }
@@ -118,9 +104,9 @@ internal sealed partial record JointResponse
     /// A program need not name the sections that it declined to sign. That verdict still has to lapse with a
     /// correction.
     /// </summary>
-    private ImmutableArray<SignedSection> SectionsCoveredBy(CentreVerdict verdict)
+    public ImmutableArray<SignedSection> SectionsCoveredBy(CentreVerdict verdict)
     {
-        if (Rules.CorrectionLapsesEveryAnswer && !verdict.IsSignature)
+        if (!verdict.IsSignature)
         {
             return [.. CurrentSections.Select(it => new SignedSection(it.Number, it.Version, it.Hash))];
         }

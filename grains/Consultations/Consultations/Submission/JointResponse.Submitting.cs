@@ -75,13 +75,6 @@ internal sealed partial record JointResponse
     public IEnumerable<CentreVerdict> NamedVerdictsInLetterOrder(ImmutableArray<NamedCentre> names) =>
         names.Join(Named, name => name.Id, verdict => verdict.Centre, (_, verdict) => verdict);
 
-    /// <summary>The findings that a caller may see. Findings in a hidden verdict are hidden too.</summary>
-    public IEnumerable<PlacedFinding> FindingsShownTo(Caller by)
-    {
-        var all = Verdicts.All(it => it.Findings.IsEmpty) || ShowsVerdictsToAllParties;
-        return PersonalDataFindings.Where(it => all || it.VerdictCentre is null || by.Organisation == it.VerdictCentre);
-    }
-
     /// <summary>Records a person's confirmation that a finding may be published.</summary>
     public Decision<ConsultationEvent> ConfirmFinding(ResponseWorkContext work, FindingId id) =>
         CheckIsPartyEditor(work.By) ?? work.ClosedRefusal ?? RecordConfirmation(work.By, id);
@@ -92,7 +85,7 @@ internal sealed partial record JointResponse
     /// <summary>Confirms a finding within a command that has checked that the consultation accepts work.</summary>
     private Decision<ConsultationEvent> RecordConfirmation(Caller by, FindingId id)
     {
-        var finding = FindingsShownTo(by).FirstOrDefault(it => it.Finding.Id == id);
+        var finding = PersonalDataFindings.FirstOrDefault(it => it.Finding.Id == id);
         return (CheckIsPartyEditor(by) ?? CheckCanReviewFinding(by, finding)) switch
         {
             { } refusal => refusal,
@@ -188,8 +181,7 @@ internal sealed partial record JointResponse
             ResponseState.Ready => null,
             not ResponseState.Signing => ConsultationRefusals.NotReady,
             _ when HasCompletedSigning => ConsultationRefusals.FindingsOpen,
-            _ when !IsSigningWhileEditable || QuorumOutcome == SignOffOutcome.NotSubmitted =>
-                ConsultationRefusals.NotReady,
+            _ when QuorumOutcome == SignOffOutcome.NotSubmitted => ConsultationRefusals.NotReady,
             _ when UnconfirmedFindingsToPublish.Any() => ConsultationRefusals.FindingsOpen,
             _ => null,
         };
@@ -220,9 +212,8 @@ internal sealed partial record JointResponse
             : Sections[finding.SectionNumber!.Value - 1].Contributors.Prepend(Lead);
 
     /// <summary>
-    /// Only a person may confirm a finding. A centre reviews the text of its own verdict. After the sign-off the lead
-    /// may do so too, so that an inactive centre cannot block the submission. A lead that finishes the text has no such
-    /// end to wait for.
+    /// Only a person may confirm a finding. A centre reviews the text of its own verdict. The lead may do so too, so
+    /// that an inactive centre cannot block the submission.
     /// </summary>
     private Refusal? CheckReviewer(Caller by, PlacedFinding finding)
     {
@@ -236,8 +227,7 @@ internal sealed partial record JointResponse
             return CheckIsContributor(by, Sections[finding.SectionNumber!.Value - 1]);
         }
 
-        var leadMayStepIn = Rules.CanFinishWhileSigning || SignOff != SignOffOutcome.None;
-        var isReviewer = by.Organisation == author || (leadMayStepIn && by.MayEditFor(Lead));
+        var isReviewer = by.Organisation == author || by.MayEditFor(Lead);
         return isReviewer ? null : ConsultationRefusals.FindingOfOthers;
     }
 

@@ -256,9 +256,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     )
     {
         var jointResponse = consultation.Response;
-        var shownVerdicts = jointResponse.ShowsVerdictsToAllParties
-            ? jointResponse.NamedVerdictsInLetterOrder(names).ToArray()
-            : [];
+        var shownVerdicts = jointResponse.NamedVerdictsInLetterOrder(names).ToArray();
 
         // Empty sections are not in the letter, and the others are numbered in its order.
         var parts = jointResponse.CurrentSections.Where(section => section.Bytes > 0).ToArray();

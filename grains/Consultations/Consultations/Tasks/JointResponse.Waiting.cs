@@ -7,15 +7,9 @@ internal sealed partial record JointResponse
 {
     /// <summary>The steps that an organisation has to take.</summary>
     /// <param name="organisation">A participant.</param>
-    /// <param name="plan">The time limits of the steps.</param>
     /// <param name="deadline">The consultation's deadline.</param>
     /// <param name="isAsked">True if comments or amendments wait for the organisation's answer.</param>
-    public IEnumerable<ResponseStep> PendingStepsFor(
-        OrganisationId organisation,
-        ConsultationPlan plan,
-        DateTimeOffset deadline,
-        bool isAsked
-    )
+    public IEnumerable<ResponseStep> PendingStepsFor(OrganisationId organisation, DateTimeOffset deadline, bool isAsked)
     {
         OrganisationId? asker = organisation == Lead ? null : Lead;
         if (
@@ -23,7 +17,7 @@ internal sealed partial record JointResponse
             && CurrentSections.Any(it => it.Bytes == 0 && it.Contributors.Contains(organisation))
         )
         {
-            yield return new(WaitingTypes.Section, plan.DraftFreeze, By: asker);
+            yield return new(WaitingTypes.Section, deadline, By: asker);
         }
 
         if (
@@ -32,12 +26,12 @@ internal sealed partial record JointResponse
                 is { } replaced
         )
         {
-            yield return new(WaitingTypes.Replaced, plan.DraftFreeze) { Section = replaced.Section, By = replaced.By };
+            yield return new(WaitingTypes.Replaced, deadline) { Section = replaced.Section, By = replaced.By };
         }
 
-        if (IsOpenForDiscussion && isAsked)
+        if (IsUnderWay && isAsked)
         {
-            yield return new(WaitingTypes.Discussion, plan.CommentStop);
+            yield return new(WaitingTypes.Discussion, deadline);
         }
 
         if (Threads.MessageUnreadBy(organisation) is { } message)
@@ -45,15 +39,10 @@ internal sealed partial record JointResponse
             yield return new(WaitingTypes.Message, deadline, By: Threads.Subjects[message].Author) { Change = message };
         }
 
-        if (State == ResponseState.Frozen && organisation == Lead)
-        {
-            yield return new(WaitingTypes.Signing, plan.SignOffStop);
-        }
-
         if (AcceptsVerdicts && PartiesWithPendingVerdict.Contains(organisation))
         {
             var hasAnswered = Verdicts.Any(it => it.Centre == organisation);
-            yield return new(WaitingTypes.Signature, plan.SignOffStop, By: asker)
+            yield return new(WaitingTypes.Signature, deadline, By: asker)
             {
                 IsAskedAgain = hasAnswered,
                 TimesAnswered = AnswerCounts.GetValueOrDefault(organisation.Value),
@@ -146,9 +135,8 @@ internal sealed partial record JointResponse
             ),
         ];
 
-    /// <summary>The notice of an answer waits for as long as the answers are hidden.</summary>
     private IEnumerable<UnseenChange> NoticesShownTo(OrganisationId party) =>
-        UnseenChanges.Where(it => it.Recipient == party && (!it.IsVerdictNotice() || ShowsVerdictsToAllParties));
+        UnseenChanges.Where(it => it.Recipient == party);
 
     /// <summary>True for another party's refusal to sign or reservation, unless it is an import of past work.</summary>
     private bool ShouldNotifyLeadOfVerdict(CentreVerdict verdict)

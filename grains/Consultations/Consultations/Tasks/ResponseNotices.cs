@@ -9,7 +9,7 @@ internal static class ResponseNotices
         var centres = applied.After.Response.Parties;
         return applied.Change switch
         {
-            ConsultationChanged when applied.After.DisplayedMilestones != applied.Before.DisplayedMilestones => Notify(
+            ConsultationChanged when applied.After.Plan != applied.Before.Plan => Notify(
                 "consultation.plan_moved",
                 centres
             ),

@@ -24,7 +24,7 @@ internal static class ResponseTasks
     {
         var isAsked = !discussion.Unanswered.IsEmpty;
         var steps = jointText
-            .Response.PendingStepsFor(party, jointText.DisplayedMilestones, jointText.ResponseReadyBy, isAsked)
+            .Response.PendingStepsFor(party, jointText.ResponseReadyBy, isAsked)
             .Where(it => it.Type != WaitingTypes.Joined || IsStillNewTo(jointText.Response, party, discussion))
             .Select(it => it.Type == WaitingTypes.Discussion ? WithContributions(it, discussion.Unanswered) : it)
             .ToImmutableArray();
@@ -112,8 +112,7 @@ internal static class ResponseTasks
     )
     {
         var isSending = jointText.Response.FixedFile is not null && party == jointText.Response.Lead;
-        var isOver = jointText.State == ConsultationState.Closed && !jointText.Response.Rules.ContinuesAfterDeadline;
-        if (isSending || isOver || !discussion.Unanswered.Any(it => it.IsIndependent))
+        if (isSending || !discussion.Unanswered.Any(it => it.IsIndependent))
         {
             return WorkTasks(jointText, party, steps, now);
         }
@@ -162,7 +161,7 @@ internal static class ResponseTasks
 
         // An unread notice must not keep a draft from being announced, or a lead from being reminded.
         var isIdle = steps.All(it => TaskKinds.For(it.Type).Group == TaskGroup.Notice || IsNewsToLead(it));
-        if (isIdle && PlaceholderTaskWhileIdle(jointText, party, now) is { } step)
+        if (isIdle && PlaceholderTaskWhileIdle(jointText, party) is { } step)
         {
             steps = steps.Add(step);
         }
@@ -181,7 +180,7 @@ internal static class ResponseTasks
     )
     {
         var response = jointText.Response;
-        if (!response.Rules.ContinuesAfterDeadline || jointText.Profile.IsCancelled)
+        if (jointText.Profile.IsCancelled)
         {
             return [];
         }
@@ -210,32 +209,22 @@ internal static class ResponseTasks
     }
 
     /// <summary>Keeps the text on the first page of a party that has no other task for it.</summary>
-    private static ResponseStep? PlaceholderTaskWhileIdle(
-        Consultation jointText,
-        OrganisationId party,
-        DateTimeOffset now
-    )
+    private static ResponseStep? PlaceholderTaskWhileIdle(Consultation jointText, OrganisationId party)
     {
         var response = jointText.Response;
-        var isDraft = response is { State: ResponseState.Drafting or ResponseState.Frozen, HasText: true };
         if (party != response.Lead)
         {
-            var isWanted =
-                response.AsksForFeedback
-                && now <= jointText.EnforcedTimeLimits.CommentStop
-                && response.PartiesWithPendingVerdict.Contains(party);
-            return isWanted
-                ? new(WaitingTypes.Reading, jointText.DisplayedMilestones.CommentStop, By: response.Lead)
-                : null;
+            var isWanted = response.AsksForFeedback && response.PartiesWithPendingVerdict.Contains(party);
+            return isWanted ? new(WaitingTypes.Reading, jointText.ResponseReadyBy, By: response.Lead) : null;
         }
 
         return response switch
         {
-            { IsSigningWhileEditable: true } => new(WaitingTypes.Finishing, jointText.ResponseReadyBy)
+            { AcceptsVerdicts: true } => new(WaitingTypes.Finishing, jointText.ResponseReadyBy)
             {
                 Change = response.ReminderCount,
             },
-            { Rules.CanCorrectWhileSigning: true } when isDraft => new(WaitingTypes.Signing, jointText.ResponseReadyBy),
+            { State: ResponseState.Drafting, HasText: true } => new(WaitingTypes.Signing, jointText.ResponseReadyBy),
             _ => null,
         };
     }
@@ -249,7 +238,7 @@ internal static class ResponseTasks
     )
     {
         var response = jointText.Response;
-        if (step.Type == WaitingTypes.Signature && response.Rules.CanCorrectWhileSigning)
+        if (step.Type == WaitingTypes.Signature)
         {
             var isReminded = party != response.Lead && response.ReplyRound.PartiesRemindedToSign.Contains(party);
             step = step with

@@ -90,7 +90,6 @@ public class Amending
                 .State
         );
         Assert.Equal(3, (await consultation.Section(Editor(centres[0]), 1, none)).Value!.Section.Version);
-        Assert.Equal("response.amendments_open", await Signed(consultation));
         var rejected = (
             await consultation.RejectAmendment(Does(centres[0]), inTheWay, "Det står bedre nå", none)
         ).Value!;
@@ -98,7 +97,6 @@ public class Amending
             (AmendmentState.Rejected, "Det står bedre nå\n"),
             (rejected.Amendment.State, rejected.Amendment.Reason)
         );
-        Assert.Null(await Signed(consultation));
         Assert.Equal(
             [1, 3],
             (await consultation.Amendments(Editor(centres[2]), AmendmentState.Accepted, 0, 10, none)).Value!.Select(
@@ -323,12 +321,6 @@ public class Amending
 
     private static async Task<string> Now(IConsultationGrain consultation) =>
         (await consultation.Section(Editor(centres[0]), 1, none)).Value!.Text;
-
-    private static async Task<string?> Signed(IConsultationGrain consultation)
-    {
-        await consultation.FreezeDraft(Does(centres[0]), none);
-        return (await consultation.RequestSignatures(Does(centres[0]), new ReplyDate(Day: null), none)).Refusal?.Code;
-    }
 
     private static Command Does(OrganisationId organisation) =>
         new(Leader(organisation), Guid.NewGuid().ToString(), "");

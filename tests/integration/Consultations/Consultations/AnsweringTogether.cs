@@ -24,7 +24,7 @@ public class AnsweringTogether(RunningGateway gateway)
         ];
         var before = await Seen(pages, gateway.Public, stranger);
 
-        await Begin(lead, path, owner, other, hides: false);
+        await Begin(lead, path, owner, other);
         var mine = await gateway.IssueKeyFor(other, "leader");
         await Judge(mine, path, other, "sign");
 
@@ -69,7 +69,7 @@ public class AnsweringTogether(RunningGateway gateway)
                 }
             )
             .IsProblem(404, "response.not_found");
-        await stranger.Post($"{path}/response/freeze", null).IsProblem(404, "response.not_found");
+        await stranger.Post($"{path}/response/signing", null).IsProblem(404, "response.not_found");
         await stranger
             .Post(
                 $"{path}/response",
@@ -85,24 +85,14 @@ public class AnsweringTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task hidden_verdicts_are_revealed_only_after_all_parties_have_answered()
+    public async Task the_audit_log_shows_no_verdict_and_no_finding_in_a_statement()
     {
         var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var (lead, mine) = (await gateway.IssueKeyFor(owner, "leader"), await gateway.IssueKeyFor(other, "leader"));
         var path = await Found(lead, owner);
-        await Begin(lead, path, owner, other, hides: true);
+        await Begin(lead, path, owner, other);
         await Judge(mine, path, other, "abstain");
 
-        var seen = (await lead.Get($"{path}/response")).Json;
-        var hidden = seen.GetProperty("verdicts")
-            .EnumerateArray()
-            .Single(it => it.GetProperty("centre").GetString() == other);
-        Assert.True(hidden.GetProperty("answered").GetBoolean());
-        Assert.Equal(System.Text.Json.JsonValueKind.Null, hidden.GetProperty("verdict").ValueKind);
-        Assert.Equal(
-            System.Text.Json.JsonValueKind.Null,
-            (await lead.Get(path)).Json.GetProperty("forecast").GetProperty("signed").ValueKind
-        );
         Assert.DoesNotContain(
             "abstain",
             (await lead.Get($"/v1/audit?stream=consultation/{path.Split('/')[^1]}&limit=100")).Json.GetRawText(),
@@ -110,7 +100,6 @@ public class AnsweringTogether(RunningGateway gateway)
         );
         Assert.Contains("abstain", (await mine.Get($"{path}/response")).Json.GetRawText(), StringComparison.Ordinal);
 
-        // What is found in hidden words is hidden too, and that somebody looked at it.
         var person = await gateway.CreatePersonFor(other, "leader");
         Assert.Equal(
             200,
@@ -121,15 +110,10 @@ public class AnsweringTogether(RunningGateway gateway)
                 )
             ).Status
         );
-        Assert.Empty((await lead.Get($"{path}/response/findings")).Items);
-        Assert.Equal(0, (await lead.Get($"{path}/response")).Json.GetProperty("openFindings").GetInt32());
         var finding = Assert
             .Single((await person.Get($"{path}/response/findings")).Items)
             .GetProperty("id")
             .GetString()!;
-        await (await gateway.CreatePersonFor(owner, "leader"))
-            .Post($"{path}/response/findings/{finding}/confirm", null)
-            .IsProblem(404, "finding.not_found");
         Assert.Equal(200, (await person.Post($"{path}/response/findings/{finding}/confirm", null)).Status);
         var audit = (
             await lead.Get($"/v1/audit?stream=consultation/{path.Split('/')[^1]}&limit=100")
@@ -152,7 +136,7 @@ public class AnsweringTogether(RunningGateway gateway)
         return path;
     }
 
-    private static async Task Begin(Client by, string path, string owner, string other, bool hides)
+    private static async Task Begin(Client by, string path, string owner, string other)
     {
         object[] sections = [new { title = "En", text = "Vi støtter det." }];
         var response = new
@@ -160,11 +144,9 @@ public class AnsweringTogether(RunningGateway gateway)
             lead = owner,
             centres = new[] { other },
             quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
-            hidesVerdicts = hides,
             sections,
         };
         Assert.Equal(201, (await by.Post($"{path}/response", response)).Status);
-        Assert.Equal(200, (await by.Post($"{path}/response/freeze", null)).Status);
         Assert.Equal(200, (await by.Post($"{path}/response/signing", null)).Status);
     }
 

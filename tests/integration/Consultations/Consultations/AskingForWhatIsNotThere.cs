@@ -27,7 +27,7 @@ public class AskingForWhatIsNotThere
             Code(await nowhere.WriteSection(CommandBy(Kbt), 1, 0, new("En", "Tekst.", null), none))
         );
 
-        var consultation = await Begun(silo, id, false);
+        var consultation = await Begun(silo, id);
         var before = AssertSucceeded(await consultation.Response(Leader(Kbt), none)).Version;
         Assert.Equal(
             "consultation.exists",
@@ -91,38 +91,26 @@ public class AskingForWhatIsNotThere
         Assert.Equal("consultation.not_found", Code(await nowhere.Get(Caller.System, none)));
     }
 
-    /// <summary>A verdict that is hidden is as one that was not given.</summary>
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task a_hidden_verdict_is_refused_like_a_missing_verdict(DatabaseKind kind)
+    [Theory, OnDatabases]
+    public async Task the_difference_since_a_missing_verdict_is_not_found(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
-        var (shown, hidden) = (await Begun(silo, id, false), await Begun(silo, new("con-bbbbbbbbbbbb"), true));
-        foreach (var consultation in new[] { shown, hidden })
-        {
-            await consultation.BeginSigning(Kbt);
-            await consultation.GiveVerdict(Varres);
-            Assert.Equal(
-                "verdict.not_found",
-                Code(await consultation.DifferenceSinceVerdict(Leader(Kbt), Bikuben, none))
-            );
-            Assert.Equal(
-                "verdict.not_found",
-                Code(await consultation.DifferenceSinceVerdict(Leader(Kbt), Sagatun, none))
-            );
-            Assert.Empty(AssertSucceeded(await consultation.DifferenceSinceVerdict(Leader(Varres), Varres, none)));
-        }
+        var consultation = await Begun(silo, id);
+        await consultation.BeginSigning(Kbt);
+        await consultation.GiveVerdict(Varres);
 
-        Assert.Empty(AssertSucceeded(await shown.DifferenceSinceVerdict(Leader(Kbt), Varres, none)));
-        Assert.Equal("verdict.not_found", Code(await hidden.DifferenceSinceVerdict(Leader(Kbt), Varres, none)));
+        Assert.Equal("verdict.not_found", Code(await consultation.DifferenceSinceVerdict(Leader(Kbt), Bikuben, none)));
+        Assert.Equal("verdict.not_found", Code(await consultation.DifferenceSinceVerdict(Leader(Kbt), Sagatun, none)));
+        Assert.Empty(AssertSucceeded(await consultation.DifferenceSinceVerdict(Leader(Kbt), Varres, none)));
     }
 
-    private static Task<IConsultationGrain> Begun(SiloHost silo, ConsultationId consultationId, bool hides) =>
+    private static Task<IConsultationGrain> Begun(SiloHost silo, ConsultationId consultationId) =>
         Begin(
             silo.Grains,
             consultationId,
             InTime(),
-            new(Kbt, [Kbt, Varres, Bikuben], "nb", TwoOfThree, hides, [new("En", "Vi støtter forslaget.", null)])
+            new(Kbt, [Kbt, Varres, Bikuben], "nb", TwoOfThree, false, [new("En", "Vi støtter forslaget.", null)])
         );
 
     private static DateTimeOffset InTime() => TestClock.Now.AddDays(200);

@@ -64,14 +64,13 @@ public class AtOnce
     }
 
     [Theory, OnDatabases]
-    public async Task only_the_centre_whose_signature_lapsed_is_notified(DatabaseKind kind)
+    public async Task only_the_centres_whose_verdict_lapsed_are_notified(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Begin(silo.Grains);
         var grain = silo.Grains.Consultation(id);
-        await grain.FreezeDraft(Does(centres[0]), none);
-        var signing = (await grain.RequestSignatures(Does(centres[0]), new ReplyDate(Day: null), none)).Value!;
+        var signing = (await grain.RequestSignatures(Does(centres[0]), new SigningRequest(Confirmed: []), none)).Value!;
         GivenVerdict sign = new(Verdict.Sign, [], null, [new(1, signing.Sections[0].Hash)]);
         await grain.GiveVerdict(Does(centres[1]), centres[1], sign, none).Succeeds();
         await grain
@@ -83,7 +82,7 @@ public class AtOnce
         var seen = (await grain.Response(Editor(centres[0]), none)).Value!;
         Assert.Equal([1], seen.Verdicts.Single(it => it.Centre == centres[1]).LapsedSections.AsEnumerable());
         Assert.Equal(
-            ("Vi er uenige.\n", true),
+            ("Vi er uenige.\n", false),
             (
                 seen.Verdicts.Single(it => it.Centre == centres[2]).Text,
                 seen.Verdicts.Single(it => it.Centre == centres[2]).LapsedSections.IsEmpty
@@ -95,7 +94,7 @@ public class AtOnce
                 row => row.Text("centre"),
                 none
             );
-        Assert.Equal([centres[1].Value], told.AsEnumerable());
+        Assert.Equal(centres[1..3].Select(it => it.Value).Order(), told.Order());
     }
 
     private static async Task Begin(IGrainFactory grains)

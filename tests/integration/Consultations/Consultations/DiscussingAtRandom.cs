@@ -74,7 +74,6 @@ public sealed class DiscussingAtRandom(RunningGateway gateway)
             [new("Svar", text, null)]
         )
         {
-            LeadFinishes = true,
             IsLeadsDraft = true,
         };
         var grains = gateway.Services.GetRequiredService<IGrainFactory>();

@@ -41,8 +41,7 @@ internal static class InASilo
 
     public static async Task BeginSigning(this IConsultationGrain consultation, OrganisationId lead)
     {
-        await consultation.FreezeDraft(CommandBy(lead), none);
-        AssertSucceeded(await consultation.RequestSignatures(CommandBy(lead), new ReplyDate(Day: null), none));
+        AssertSucceeded(await consultation.RequestSignatures(CommandBy(lead), new SigningRequest(Confirmed: []), none));
     }
 
     /// <summary>A centre says something about the text as it is.</summary>

@@ -56,6 +56,19 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task asking_for_a_timetable_gets_422_with_advice()
+    {
+        var refused = await Begin(Draft, leadFinishes: false).IsProblem(422, "response.no_timetable");
+
+        Assert.Contains("replyBy", refused.Text("detail"), StringComparison.Ordinal);
+        await _lead
+            .Patch(_consultation, new { plan = new { signOffStopDays = 3 } }, IfMatch.Any)
+            .IsProblem(422, "response.no_timetable");
+        await _lead.Patch(_consultation, new { plan = new { reminderDays = new[] { 5 } } }, IfMatch.Any).IsStatus(200);
+        Assert.Equal("signing", (await _lead.Post(Response, ExampleItems.Response(_leadId))).Text("state"));
+    }
+
+    [Fact]
     public async Task starting_with_hidden_verdicts_gets_422_and_leaves_the_consultation_unopened()
     {
         await Begin(Draft, hidesVerdicts: true).IsProblem(422, "response.verdicts_cannot_be_hidden");
@@ -153,7 +166,12 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         Assert.False(await Shows($"{_consultation}/submission", "\"text\""));
     }
 
-    private async Task<Reply> Begin(string text, string kind = "response", bool hidesVerdicts = false)
+    private async Task<Reply> Begin(
+        string text,
+        string kind = "response",
+        bool hidesVerdicts = false,
+        bool leadFinishes = true
+    )
     {
         var registered = await _lead.Post(
             "/v1/consultations",
@@ -167,7 +185,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
             {
                 lead = _leadId,
                 centres = new[] { _partyId },
-                leadFinishes = true,
+                leadFinishes,
                 hidesVerdicts,
                 sections,
             }

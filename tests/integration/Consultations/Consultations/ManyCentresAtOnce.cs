@@ -10,7 +10,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>
-/// Centres edit, amend, sign, freeze, reopen and move the deadline of one response at the same time, at random but from
+/// Centres edit, amend, sign, reopen and move the deadline of one response at the same time, at random but from
 /// a seed. The journal, read afterwards by a model that knows no decision, says what each of them had before its eyes.
 /// </summary>
 [Trait("Size", "rest")]
@@ -27,7 +27,7 @@ public class ManyCentresAtOnce
     public async Task concurrent_commands_lose_no_edit_and_leave_no_signature_on_an_unread_text(DatabaseKind kind)
     {
         var (done, commands, tried) = (new ConcurrentDictionary<string, int>(), 0, 0);
-        bool EnoughHappened() => new[] { "write", "accept", "sign", "freeze", "reopen", "move" }.All(done.ContainsKey);
+        bool EnoughHappened() => new[] { "write", "accept", "sign", "reopen", "move" }.All(done.ContainsKey);
         for (; tried < trials || (!EnoughHappened() && tried < 10 * trials); tried++) // chance may leave one without a signature
         {
             var seed = Trials.Seed + tried;
@@ -93,7 +93,6 @@ public class ManyCentresAtOnce
                     "reopen",
                     (await consultation.ReturnToDrafting(Does(Leader(centres[0])), "Nytt", none)).Refusal
                 ),
-                (ResponseState.Frozen, < 3) => ("signing", await BeginSigning(consultation)),
                 (_, 9) => (
                     "move",
                     (
@@ -113,7 +112,7 @@ public class ManyCentresAtOnce
                         )
                     ).Refusal
                 ),
-                (_, 10) => ("freeze", (await consultation.FreezeDraft(Does(Leader(centres[0])), none)).Refusal),
+                (_, 10) => ("signing", await BeginSigning(consultation)),
                 (_, 3 or 4) => (
                     "propose",
                     (
@@ -174,23 +173,14 @@ public class ManyCentresAtOnce
             ? last.Id
             : 1;
 
-    /// <summary>What is proposed keeps it from being signed, so somebody says no to it.</summary>
-    private static async Task<Refusal?> BeginSigning(IConsultationGrain consultation)
-    {
-        foreach (
-            var open in (await consultation.Amendments(Leader(centres[0]), AmendmentState.Open, 0, 1000, none)).Value
-        )
-        {
-            await consultation.RejectAmendment(Does(Leader(centres[0])), open.Id, "Ikke nå", none);
-        }
-
-        return (await consultation.RequestSignatures(Does(Leader(centres[0])), new ReplyDate(Day: null), none)).Refusal;
-    }
+    private static async Task<Refusal?> BeginSigning(IConsultationGrain consultation) =>
+        (
+            await consultation.RequestSignatures(Does(Leader(centres[0])), new SigningRequest(Confirmed: []), none)
+        ).Refusal;
 
     private static async Task<SubmissionView> Finish(IGrainFactory grains)
     {
         var consultation = grains.Consultation(id);
-        await consultation.FreezeDraft(Does(Leader(centres[0])), none);
         Assert.Null(await BeginSigning(consultation));
         foreach (var centre in centres)
         {

@@ -65,10 +65,7 @@ public class OrderingRefusalsOfAJointText(RunningGateway gateway)
     public async Task a_network_is_checked_after_the_content_and_before_closed_centres()
     {
         var grain = await Create(TextStage.Registered);
-        NewResponse response = new(_lead, [_party], "nb", Example.TwoOfThree, HidesVerdicts: false, Sections: [])
-        {
-            OpensConsultation = true,
-        };
+        NewResponse response = new(_lead, [_party], "nb", Example.TwoOfThree, HidesVerdicts: false, Sections: []);
         var foreign = response with { Change = toForeignNetwork };
         await Close(_lead);
 

@@ -123,8 +123,7 @@ public class RedactingAResponse
         await using (var silo = await SiloHost.Start(database))
         {
             var consultation = await Begun(silo, "En", $"{Name} fortalte.\n", Clean);
-            Done(await consultation.FreezeDraft(Does(kbt), none));
-            var read = Done(await consultation.RequestSignatures(Does(kbt), new ReplyDate(Day: null), none))
+            var read = Done(await consultation.RequestSignatures(Does(kbt), new SigningRequest(Confirmed: []), none))
                 .Sections.Select(it => new ReadSection(it.Number, it.Hash))
                 .ToArray();
             Done(await consultation.GiveVerdict(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none));

@@ -44,7 +44,7 @@ internal sealed class ResponseModel
                     section.Version == versions.Count + 1,
                     $"section {section.Number} went from {versions.Count} to {section.Version}"
                 );
-                Expect(!_isSigning && !_isSubmitted, $"section {section.Number} was written while it was signed");
+                Expect(!_isSubmitted, $"section {section.Number} was written after the submission");
                 versions.Add(section.Hash);
                 break;
             case AmendmentProposed { Amendment.Id: var id }:
@@ -65,7 +65,6 @@ internal sealed class ResponseModel
                 _signed[verdict.Centre] = verdict.Read.ToDictionary(read => read.Number, read => read.Hash);
                 break;
             case SigningBegun:
-                Expect(_open.Count == 0, "signed with amendments open");
                 _isSigning = true;
                 break;
             case ResponseReopened:

@@ -130,15 +130,13 @@ public class SendingIt
 
     /// <summary>The lead has not signed, so that it is named nowhere, though it led the work.</summary>
     [Fact]
-    public async Task a_response_submitted_without_a_quorum_names_only_the_signers()
+    public async Task a_response_submitted_without_a_quorum_names_the_refusal_and_no_silent_party()
     {
-        SetClock clock = new(TestClock.OrdinaryDay);
-        var due = clock.Now.AddSeconds(1);
         await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
-        await using var silo = await SiloHost.Start(database, with: clock.Set);
+        await using var silo = await SiloHost.Start(database);
         await Centres(silo.Grains);
         var grain = silo.Grains.Consultation(id);
-        Moment deadline = new(due, null);
+        Moment deadline = new(TestClock.Now.AddDays(1), null);
         await grain
             .Create(
                 Does(kbt),
@@ -156,29 +154,26 @@ public class SendingIt
             [new("En", "Vi støtter forslaget.", null)]
         );
         await grain.BeginResponse(Does(kbt), response, none).Succeeds();
-        await grain.FreezeDraft(Does(kbt), none).Succeeds();
-        var signing = await grain.RequestSignatures(Does(kbt), new ReplyDate(Day: null), none);
+        var signing = await grain.RequestSignatures(Does(kbt), new SigningRequest(Confirmed: []), none);
         Assert.True(signing.Succeeded);
         var read = signing.Value.Sections.Select(it => new ReadSection(it.Number, it.Hash)).ToArray();
         await grain.GiveVerdict(Does(varres), varres, new(Verdict.Sign, [], null, [.. read]), none).Succeeds();
         await grain
             .GiveVerdict(Does(bikuben), bikuben, new(Verdict.Dissent, [], "Vi er helt uenige i dette.", []), none)
             .Succeeds();
-        clock.Now = due.AddSeconds(1);
-        await Waiting.Until(async () => (await grain.Response(Editor(kbt), none)).Value!.ForSignersOnly);
 
         var submitted = (
             await grain.Submit(new(Caller.System, "submit", ""), sent with { Format = ResponseFormat.Docx }, none)
         ).Value!;
-        Assert.Equal([varres], submitted.Signatories.Select(it => it.Centre));
+        Assert.Equal([bikuben, varres], submitted.Signatories.Select(it => it.Centre));
         foreach (var format in Enum.GetValues<ResponseFormat>())
         {
             var file = (await grain.Export(Caller.Public, format, none)).Value!.Content;
             var text = Encoding.UTF8.GetString(file.AsSpan()); // also of a .docx, whose parts are stored as they are
             Assert.Contains("Senteret varres", text, StringComparison.Ordinal);
             Assert.DoesNotContain("Senteret kbt", text, StringComparison.Ordinal);
-            Assert.DoesNotContain("Senteret bikuben", text, StringComparison.Ordinal);
-            Assert.DoesNotContain("uenige", text, StringComparison.Ordinal);
+            Assert.Contains("Senteret bikuben", text, StringComparison.Ordinal);
+            Assert.Contains("uenige", text, StringComparison.Ordinal);
         }
 
         var update = (await silo.Grains.Update(submitted.Update).Get(Caller.Public, none)).Value!;
@@ -237,7 +232,7 @@ public class SendingIt
         await silo.Grains.Consultation(id).Submit(Does(kbt), sent, none).Succeeds();
         var all = (await silo.Grains.CentreQueries.Notices(Editor(bikuben), bikuben, null, 100, none)).Value;
         Assert.Equal(
-            ["response.begun", "response.frozen", "response.signing", "response.ready", "response.submitted"],
+            ["response.begun", "response.signing", "response.ready", "response.submitted"],
             all.Select(it => it.Type)
         );
         var rest = (
@@ -309,8 +304,7 @@ public class SendingIt
             [new("En", "Vi støtter forslaget.", null), new("To", "Vi har innvendinger.", null)]
         );
         await grain.BeginResponse(Does(kbt), response, none).Succeeds();
-        await grain.FreezeDraft(Does(kbt), none).Succeeds();
-        var read = (await grain.RequestSignatures(Does(kbt), new ReplyDate(Day: null), none))
+        var read = (await grain.RequestSignatures(Does(kbt), new SigningRequest(Confirmed: []), none))
             .Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))
             .ToArray();
         await grain.GiveVerdict(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none).Succeeds();

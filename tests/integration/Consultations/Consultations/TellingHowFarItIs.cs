@@ -15,58 +15,37 @@ public class TellingHowFarItIs
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task the_signing_forecast_is_shown_only_to_parties_and_reveals_no_hidden_verdict(DatabaseKind kind)
+    public async Task the_signing_forecast_is_shown_only_to_parties(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(new(2025, 3, 1, 12, 0, 0, TimeSpan.Zero));
         await using var silo = await SiloHost.Start(database, null, clock.Set);
-        var (shown, hidden) = (
-            await Signing(silo, "con-aaaaaaaaaaaa", false),
-            await Signing(silo, "con-bbbbbbbbbbbb", true)
+        var consultation = await Signing(silo);
+
+        clock.Now = new(2025, 5, 30, 12, 0, 0, TimeSpan.Zero);
+        Assert.Equal(new Forecast(3, 3, 4, 5, 2), await Of(consultation, Reader(Varres)));
+        Assert.Null(await Of(consultation, Caller.Public));
+        Assert.Null(await Of(consultation, Leader(new("midtpunktet"))));
+
+        // What lapsed is asked for again.
+        InASilo.AssertSucceeded(await consultation.ReturnToDrafting(InASilo.CommandBy(Kbt), "Feil tall", none));
+        InASilo.AssertSucceeded(
+            await consultation.WriteSection(
+                InASilo.CommandBy(Kbt),
+                1,
+                1,
+                new("En", "Vi støtter det meste.", null),
+                none
+            )
         );
-
-        clock.Now = new(2025, 5, 27, 12, 0, 0, TimeSpan.Zero);
-        Assert.Equal(new Forecast(3, 3, 4, 5, 2), await Of(shown, Reader(Varres)));
-        Assert.Equal(new Forecast(null, 3, 4, 5, 2), await Of(hidden, Reader(Varres)));
-        Assert.Null(await Of(shown, Caller.Public));
-        Assert.Null(await Of(shown, Leader(new("midtpunktet"))));
-
-        // What lapsed is asked for again; that it did is hidden like the verdict.
-        foreach (var consultation in new[] { shown, hidden })
-        {
-            InASilo.AssertSucceeded(await consultation.ReturnToDrafting(InASilo.CommandBy(Kbt), "Feil tall", none));
-            InASilo.AssertSucceeded(
-                await consultation.WriteSection(
-                    InASilo.CommandBy(Kbt),
-                    1,
-                    1,
-                    new("En", "Vi støtter det meste.", null),
-                    none
-                )
-            );
-        }
-
-        Assert.Equal(new Forecast(0, 3, 1, 5, 2), await Of(shown, Reader(Varres)));
-        Assert.Equal(new Forecast(null, 3, 4, 5, 2), await Of(hidden, Reader(Varres)));
-
-        // Nobody is left who could follow others.
-        foreach (var consultation in new[] { shown, hidden })
-        {
-            await consultation.BeginSigning(Kbt);
-            foreach (var centre in centres.Where(it => it != Sagatun))
-            {
-                await consultation.GiveVerdict(centre);
-            }
-
-            Assert.Equal(new Forecast(4, 3, 5, 5, 2), await Of(consultation, Reader(Varres)));
-        }
+        Assert.Equal(new Forecast(0, 3, 0, 5, 2), await Of(consultation, Reader(Varres)));
     }
 
     [Theory]
-    [InlineData("2025-05-26T21:59:59Z", 3)]
-    [InlineData("2025-05-26T22:00:00Z", 2)]
-    [InlineData("2025-05-28T22:00:00Z", 0)]
-    [InlineData("2025-05-30T12:00:00Z", 0)]
+    [InlineData("2025-05-29T21:59:59Z", 3)]
+    [InlineData("2025-05-29T22:00:00Z", 2)]
+    [InlineData("2025-05-31T22:00:00Z", 0)]
+    [InlineData("2025-06-02T12:00:00Z", 0)]
     public void the_days_until_the_deadline_are_counted_in_norwegian_time(string now, int days)
     {
         ResponseViews views = new(texts: null!, readModel: null!, new SetClock(DateTimeOffset.Parse(now, null)));
@@ -78,17 +57,17 @@ public class TellingHowFarItIs
     }
 
     /// <summary>Three sign and one does not; one has said nothing.</summary>
-    private static async Task<IConsultationGrain> Signing(SiloHost silo, string id, bool hides)
+    private static async Task<IConsultationGrain> Signing(SiloHost silo)
     {
         NewResponse response = new(
             Kbt,
             [.. centres],
             "nb",
             new(3, [], IfMissed.DoNotSubmit),
-            hides,
+            HidesVerdicts: false,
             [new("En", "Vi støtter forslaget.", null)]
         );
-        var consultation = await InASilo.Begin(silo.Grains, new(id), deadline, response);
+        var consultation = await InASilo.Begin(silo.Grains, new("con-aaaaaaaaaaaa"), deadline, response);
         await consultation.BeginSigning(Kbt);
         foreach (var centre in new[] { Kbt, Varres, Bikuben })
         {

@@ -40,7 +40,7 @@ public class WaitingForASignature
         Assert.StartsWith("response.reading ", Assert.Single(await Waiting()), StringComparison.Ordinal);
 
         await consultation.BeginSigning(Kbt);
-        var stop = InASilo.AssertSucceeded(await consultation.Get(Reader(Varres), none)).Plan.SignOffStop;
+        var stop = InASilo.AssertSucceeded(await consultation.Get(Reader(Varres), none)).Deadline;
         string[] one = [$"response.signature con-aaaaaaaaaaaa {stop:O}"];
         Assert.Equal(one, await Waiting());
 

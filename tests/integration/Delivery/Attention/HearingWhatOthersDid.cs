@@ -149,21 +149,16 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
         );
         var text = registered.Header("Location");
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
-        var sections = new[] { new { title = "Svar", text = "Vi støtter forslaget." } };
-        await _fyret.SendAndWaitForMail(it => it.Post($"{text}/open", null));
-
-        await _fyret.SendAndWaitForMail(it =>
-            it.Post(
-                $"{text}/response",
-                new
-                {
-                    lead = _fyret.Id,
-                    centres = new[] { _brua.Id },
-                    quorum,
-                    sections,
-                }
-            )
-        );
+        var response = new
+        {
+            lead = _fyret.Id,
+            centres = new[] { _brua.Id },
+            quorum,
+        };
+        var section = new { title = "Svar", text = "Vi støtter forslaget." };
+        await _fyret.SendAndWaitForMail(it => it.Post($"{text}/response", response));
+        await _fyret.SendAndWaitForMail(it => it.Put($"{text}/response/sections/1", section, ("If-None-Match", "*")));
+        await _fyret.SendAndWaitForMail(it => it.Put($"{text}/response/reply-by", new { replyBy = "2099-01-10" }));
         await _fyret.SendAndWaitForMail(it => it.Put($"{text}/response/centres/{_nausta.Id}", null));
         await _brua.Comment($"{text}/response");
         await _nausta.Comment($"{text}/response");

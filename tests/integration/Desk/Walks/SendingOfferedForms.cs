@@ -115,19 +115,13 @@ public class SendingOfferedForms(AgeingSessions gateway)
     {
         var stage = Choose<TextStage>();
         var kind = Choose<JointTextKind>();
-        var leadFinishes = kind != JointTextKind.Response || _random.Next(2) == 0;
-        StagedJointText texts = new(gateway, new(staff.Owner), new(staff.Partner))
-        {
-            Kind = kind,
-            LeadFinishes = leadFinishes,
-        };
+        StagedJointText texts = new(gateway, new(staff.Owner), new(staff.Partner)) { Kind = kind };
         var id = await texts.Create(stage);
         var grain = Grains.Consultation(id);
         var view = await grain.Get(Caller.System, default);
-        var plan = view.Value!.Plan;
-        DateTimeOffset[] stops = [plan.DraftFreeze, plan.CommentStop, plan.SignOffStop, view.Value.Deadline];
-        WalkedItem item = new($"svar/{id}", [.. stops.Select(it => it.AddMinutes(1))], () => grain.RunDueWork(default));
-        return ($"{kind}, {stage}, {(leadFinishes ? "without" : "with")} stops", item);
+        DateTimeOffset[] dates = [view.Value!.Deadline.AddDays(-7), view.Value.Deadline];
+        WalkedItem item = new($"svar/{id}", [.. dates.Select(it => it.AddMinutes(1))], () => grain.RunDueWork(default));
+        return ($"{kind}, {stage}", item);
     }
 
     private T Choose<T>()

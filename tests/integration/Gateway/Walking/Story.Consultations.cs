@@ -76,9 +76,9 @@ internal sealed partial class Story
         await Post($"{responsePath}/sections/1/comments", new { text = "Skal vi nevne tallene fra i fjor?" });
         await Get($"{responsePath}/sections/1/comments");
         await Post($"{responsePath}/comments/1/resolve");
+        await Post($"{responsePath}/reopen", new { reason = "Delene skal få en annen rekkefølge" });
         await Delete($"{responsePath}/sections/1");
         await Post($"{responsePath}/sections/1/move", new { before = (int?)null });
-        await Post($"{responsePath}/freeze");
         await Post($"{responsePath}/signing");
         var hash = (await gateway.Operator.Get($"{responsePath}/sections/1")).Text("hash");
         await Put(
@@ -86,7 +86,6 @@ internal sealed partial class Story
             new { verdict = "sign", read = new[] { new { section = 1, hash } } },
             own: _invited
         );
-        await Post($"{responsePath}/signing/end");
         await Post($"{responsePath}/reopen", new { reason = "Departementet har sendt et nytt notat" });
         await Put(
             $"{responsePath}/sections/1",
@@ -179,6 +178,8 @@ internal sealed partial class Story
                 }
             )
             .IsStatus(201);
+        await leader.Post($"{responsePath}/reopen", new { reason = "Et utkast først" }).IsStatus(200);
+        await leader.Put($"{responsePath}/reply-by", new { replyBy = "2099-10-01" }).IsStatus(200);
         await leader
             .Post(
                 $"{responsePath}/sections/1/amendments",
@@ -227,13 +228,7 @@ internal sealed partial class Story
                 deadline = "2099-06-01T23:59",
                 documents = new[] { new { title = "Høringsnotat", url = "https://departementet.example/notat.pdf" } },
                 questions = new[] { "Støtter dere forslaget?" },
-                plan = new
-                {
-                    draftFreezeDays = 21,
-                    commentStopDays = 10,
-                    signOffStopDays = 3,
-                    reminderDays = new[] { 7, 2, 1 },
-                },
+                plan = new { reminderDays = new[] { 7, 2, 1 } },
             }
         );
         var path = $"/v1/consultations/{found.Text("id")}";
@@ -259,7 +254,12 @@ internal sealed partial class Story
                 }
             )
             .IsStatus(201);
-        await leader.Post($"{responsePath}/freeze", null).IsStatus(200);
+
+        var finding = (await leader.Get($"{responsePath}/findings?confirmed=false"))
+            .Items.Single()
+            .GetProperty("id")
+            .GetString();
+        await Post($"{responsePath}/findings/{finding}/confirm", self: leader);
         await leader.Post($"{responsePath}/signing", null).IsStatus(200);
         var hash = (await leader.Get($"{responsePath}/sections/1")).Text("hash");
         await leader
@@ -268,11 +268,6 @@ internal sealed partial class Story
                 new { verdict = "sign", read = new[] { new { section = 1, hash } } }
             )
             .IsStatus(200);
-        var finding = (await leader.Get($"{responsePath}/findings?confirmed=false"))
-            .Items.Single()
-            .GetProperty("id")
-            .GetString();
-        await Post($"{responsePath}/findings/{finding}/confirm", self: leader);
         var sent = await Post(
             $"{responsePath}/submit",
             new

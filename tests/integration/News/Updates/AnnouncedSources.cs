@@ -64,7 +64,6 @@ internal static class AnnouncedSources
                 }
             )
             .IsStatus(201);
-        await gateway.Operator.Post($"{path}/freeze", null).IsStatus(200);
         await gateway.Operator.Post($"{path}/signing", null).IsStatus(200);
         object[] read = [new { section = 1, hash = (await gateway.Operator.Get($"{path}/sections/1")).Text("hash") }];
         if (signer != lead)

@@ -25,7 +25,7 @@ public class ReadingNotices
 
         var all = await Notices(silo, kbt, null, 100);
         Assert.Equal(
-            ["activity.invited", "response.begun", "activity.confirmed", "response.frozen", "activity.reshaped"],
+            ["activity.invited", "response.begun", "activity.confirmed", "response.abandoned", "activity.reshaped"],
             all.Select(it => it.Type)
         );
         Assert.All(all, notice =>
@@ -36,7 +36,7 @@ public class ReadingNotices
         );
         Assert.Equal(all.Select(it => it.Seq).Order(), all.Select(it => it.Seq));
         Assert.Equal(
-            ["response.begun", "activity.accepted", "activity.confirmed", "response.frozen", "activity.reshaped"],
+            ["response.begun", "activity.accepted", "activity.confirmed", "response.abandoned", "activity.reshaped"],
             (await Notices(silo, sagatun, null, 100)).Select(it => it.Type)
         );
 
@@ -128,7 +128,7 @@ public class ReadingNotices
         await answer.BeginResponse(Does(sagatun), response, none).Succeeds();
         await activityGrain.AcceptInvitation(Does(kbt), kbt, none).Succeeds();
         await activityGrain.ConfirmAndPublish(Does(sagatun), new ActivityConfirmation(BasedOn: null), none).Succeeds();
-        await answer.FreezeDraft(Does(sagatun), none).Succeeds();
+        await answer.AbandonResponse(Does(sagatun), "For sent", none).Succeeds();
         await activityGrain
             .ChangeFormatScheduleOrCancel(Does(kbt), null, Arranging.To(ActivityShape.Digital), false, none)
             .Succeeds();

@@ -122,7 +122,6 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
                 }
             )
             .IsStatus(201);
-        await lead.Post($"{responsePath}/freeze", null).IsStatus(200);
         await lead.Post($"{responsePath}/signing", null).IsStatus(200);
 
         var hash = (await lead.Get($"{responsePath}/sections/1")).Text("hash");

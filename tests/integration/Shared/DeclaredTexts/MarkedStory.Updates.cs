@@ -171,10 +171,7 @@ internal sealed partial class MarkedStory
                 default
             )
         );
-        NewResponse response = new(Sagatun, [Sagatun, Kbt], "nb", new(1, [], IfMissed.DoNotSubmit), false, [Section()])
-        {
-            OpensConsultation = true,
-        };
+        NewResponse response = new(Sagatun, [Sagatun, Kbt], "nb", new(1, [], IfMissed.DoNotSubmit), false, [Section()]);
         await AssertSucceeded(consultation.BeginResponse(By(), response, default));
         await AssertSucceeded(
             consultation.AddComment(By(), new NewComment(1, null, markers.For(CommandTextFields.Comment)), default)
@@ -209,14 +206,13 @@ internal sealed partial class MarkedStory
             new AmendmentAcceptance(3, BasedOn: 1, Text: "", Confirmed: [])
         );
         await AssertSucceeded(consultation.AcceptAndMergeAmendment(By(), wording, default));
-        await AssertSucceeded(consultation.FreezeDraft(By(), default));
+        await AssertSucceeded(consultation.RequestSignatures(By(), new SigningRequest(Confirmed: []), default));
         await AssertSucceeded(
             consultation.ReturnToDrafting(By(), markers.For(CommandTextFields.ResponseReason), default)
         );
         var section = await AssertSucceeded(consultation.WriteSection(By(), 1, 2, Section(), default));
         await Type($"/desk/sagatun/svar/{id}/del/1", section.Text);
-        await AssertSucceeded(consultation.FreezeDraft(By(), default));
-        await AssertSucceeded(consultation.RequestSignatures(By(), new ReplyDate(Day: null), default));
+        await AssertSucceeded(consultation.RequestSignatures(By(), new SigningRequest(Confirmed: []), default));
         GivenVerdict signed = new(Verdict.Sign, [], null, [new(1, section.Section.Hash)]);
         var dissent = markers.Fill(GivenVerdictFields.All, signed with { Verdict = Verdict.Dissent });
         await AssertSucceeded(consultation.GiveVerdict(By(leader with { Organisation = Kbt }), Kbt, dissent, default));

@@ -122,14 +122,10 @@ internal sealed class PublicItems(IGrainFactory grains, Markers markers, SetCloc
     private async Task Respond(IConsultationGrain consultation, bool submits)
     {
         SectionText text = new("Svar", "Vi støtter forslaget.", null);
-        NewResponse response = new(Sagatun, [Sagatun], "nb", new(1, [], IfMissed.DoNotSubmit), false, [text])
-        {
-            OpensConsultation = true,
-        };
+        NewResponse response = new(Sagatun, [Sagatun], "nb", new(1, [], IfMissed.DoNotSubmit), false, [text]);
         await AssertSucceeded(consultation.BeginResponse(By, response, default));
         var section = await AssertSucceeded(consultation.WriteSection(By, 1, 1, text with { Text = "Ja." }, default));
-        await AssertSucceeded(consultation.FreezeDraft(By, default));
-        await AssertSucceeded(consultation.RequestSignatures(By, new ReplyDate(Day: null), default));
+        await AssertSucceeded(consultation.RequestSignatures(By, new SigningRequest(Confirmed: []), default));
         if (!submits)
         {
             return;

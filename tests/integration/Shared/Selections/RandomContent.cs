@@ -296,7 +296,6 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
                 }
             )
             .IsStatus(201);
-        await leader.Post($"{responsePath}/freeze", null).IsStatus(200);
         await leader.Post($"{responsePath}/signing", null).IsStatus(200);
         var hash = (await leader.Get($"{responsePath}/sections/1")).Text("hash");
         await leader

@@ -43,9 +43,7 @@ internal static class Example
     );
     public static readonly Consultation Opened = Discovered.After(Discovered.Open(Editor(Kbt), Noon, NothingMissing));
     public static readonly Consultation Begun = Begin(TwoOfThree);
-    public static readonly Consultation Signing = Begun
-        .Frozen()
-        .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Begun.EnforcedTimeLimits)));
+    public static readonly Consultation Signing = Begun.After(it => it.BeginSigning(WorkContext(Editor(Kbt))));
 
     public static Caller Reader(OrganisationId organisation) => TestCaller.Reader(organisation);
 
@@ -56,13 +54,9 @@ internal static class Example
     public static Caller Person(OrganisationId organisation) =>
         TestCaller.Editor(organisation, new("per-k3v9x2m7q4w8"));
 
-    /// <summary>By default at noon, without time limits, on a consultation that accepts work.</summary>
-    public static ResponseWorkContext WorkContext(
-        Caller by,
-        ConsultationPlan? plan = null,
-        DateTimeOffset? now = null,
-        Refusal? notOpen = null
-    ) => new(by, now ?? Noon, plan ?? Planning.UnlimitedPlan, notOpen);
+    /// <summary>By default at noon, on a consultation that accepts work.</summary>
+    public static ResponseWorkContext WorkContext(Caller by, DateTimeOffset? now = null, Refusal? notOpen = null) =>
+        new(by, now ?? Noon, notOpen);
 
     /// <summary>A comment on a whole section, by default at noon.</summary>
     public static Decision<ConsultationEvent> Comment(
@@ -100,9 +94,9 @@ internal static class Example
         [.. findings.Select(it => new KnownFinding(ResponseFindings.IdOf(it), it.Kind))];
 
     /// <summary>A response of three centres with two sections.</summary>
-    public static Consultation Begin(Quorum quorum, bool hides = false, bool leadFinishes = false)
+    public static Consultation Begin(Quorum quorum)
     {
-        NewResponse response = new(Kbt, [Varres, Bikuben], "nb", quorum, hides, []) { LeadFinishes = leadFinishes };
+        NewResponse response = new(Kbt, [Varres, Bikuben], "nb", quorum, HidesVerdicts: false, []);
         return Opened.After(jointResponse =>
             jointResponse.Begin(
                 Editor(Kbt),
@@ -114,9 +108,6 @@ internal static class Example
             )
         );
     }
-
-    public static Consultation Frozen(this Consultation consultation) =>
-        consultation.After(response => response.FreezeDraft(WorkContext(Editor(consultation.Response.Lead))));
 
     /// <summary>A verdict on the text as it is.</summary>
     public static CentreVerdict VerdictOf(
@@ -145,12 +136,7 @@ internal static class Example
         CentreVerdict verdict,
         string? text = null,
         DateTimeOffset? now = null
-    ) =>
-        consultation.Response.GiveVerdict(
-            WorkContext(Leader(verdict.Centre), consultation.EnforcedTimeLimits, now ?? Noon),
-            verdict,
-            text
-        );
+    ) => consultation.Response.GiveVerdict(WorkContext(Leader(verdict.Centre), now ?? Noon), verdict, text);
 
     public static Consultation Signed(this Consultation consultation, params OrganisationId[] centres) =>
         centres.Aggregate(consultation, (state, centre) => state.After(state.Judge(state.VerdictOf(centre))));

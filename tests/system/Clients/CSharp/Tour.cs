@@ -249,7 +249,6 @@ var hearing = await Done(
     )
 );
 var consultation = kbt.V1.Consultations[hearing.Id!];
-await Done(consultation.Open.PostAsync());
 await Done(
     consultation.Response.PostAsync(
         new()
@@ -257,10 +256,11 @@ await Done(
             Lead = "kbt",
             Centres = ["sagatun"],
             Quorum = new() { AtLeast = 2, IfMissed = IfMissed.DoNotSubmit },
-            Sections = [new() { Title = "Innledning", Text = "Vi støtter forslaget." }],
         }
     )
 );
+SectionRequest firstDraft = new() { Title = "Innledning", Text = "Vi støtter forslaget." };
+await Done(consultation.Response.Sections[1].PutAsync(firstDraft, With("If-None-Match", "*")));
 await Done(consultation.Response.Sections[1].GetAsync());
 var old = With("If-Match", last["ETag"]);
 SectionRequest theirs = new() { Title = "Innledning", Text = "Vi støtter forslaget. Ring oss på 22 33 44 55." };
@@ -272,21 +272,20 @@ var overtaken = await Refused(
 );
 Say(Part(new { kind = Word(overtaken.Difference!.First(it => it.Kind == DifferenceBody_kind.Theirs).Kind) }));
 
-// Each signs what it has read.
-await Done(consultation.Response.Freeze.PostAsync());
-await Done(consultation.Response.Signing.PostAsync());
-var hash = (await Done(consultation.Response.Sections[1].GetAsync())).Hash!;
-await Refused(Sign(leader, "kbt", new('0', 64)));
-await Done(Sign(leader, "kbt", hash));
-await Done(Sign(await Newsroom("sagatun", KeyRole.Leader), "sagatun", hash));
-
 // A person looks at the telephone number.
-await Refused(consultation.Response.Submit.PostAsync(new() { Channel = "regjeringen.no" }));
+await Refused(consultation.Response.Signing.PostAsync());
 var findings = await Done(consultation.Response.Findings.GetAsync(it => it.QueryParameters.Confirmed = false));
 var person = (await Done(@operator.V1.Persons.PostAsync(new() { Name = "Kari Nordmann" }))).Id!;
 await Done(@operator.V1.Centres["kbt"].Staff[person].PutAsync(new() { Role = StaffRole.Editor }));
 var kari = await Newsroom("kbt", KeyRole.Editor, person);
 await Done(kari.V1.Consultations[hearing.Id!].Response.Findings[findings.Items![0].Id!].Confirm.PostAsync());
+
+// Each signs what it has read.
+await Done(consultation.Response.Signing.PostAsync());
+var hash = (await Done(consultation.Response.Sections[1].GetAsync())).Hash!;
+await Refused(Sign(leader, "kbt", new('0', 64)));
+await Done(Sign(leader, "kbt", hash));
+await Done(Sign(await Newsroom("sagatun", KeyRole.Leader), "sagatun", hash));
 
 // What was sent is known by its hash.
 await Done(consultation.Response.Submit.PostAsync(new() { Channel = "regjeringen.no", Format = ResponseFormat.Docx }));

@@ -35,7 +35,7 @@ async function ask() {
   }));
   await dataOf(kbt.POST("/v1/consultations/{id}/response", {
     params: { path: { id: consultation.id } },
-    body: { lead: "kbt", centres: ["sagatun", "bikuben"], leadFinishes: true, sections: [{ title: "Svar", text: "Vi støtter forslaget." }] },
+    body: { lead: "kbt", centres: ["sagatun", "bikuben"],  sections: [{ title: "Svar", text: "Vi støtter forslaget." }] },
   }));
   console.log(consultation.id);
 }

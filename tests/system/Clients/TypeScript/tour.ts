@@ -187,12 +187,15 @@ say(part({ publishAt: planned.it.publishAt }));
 // A consultation, and a section that two change at once.
 const hearing = await done(kbt.POST("/v1/consultations", { body: { owner: "kbt", title: "Ny lov", issuer: "Helse- og omsorgsdepartementet", deadline: "2099-03-01T23:59" } }));
 const on = { path: { id: hearing.it.id } };
-await done(kbt.POST("/v1/consultations/{id}/open", { params: on }));
 await done(kbt.POST("/v1/consultations/{id}/response", {
   params: on,
-  body: { lead: "kbt", centres: ["sagatun"], quorum: { atLeast: 2, ifMissed: "do-not-submit" }, sections: [{ title: "Innledning", text: "Vi støtter forslaget." }] },
+  body: { lead: "kbt", centres: ["sagatun"], quorum: { atLeast: 2, ifMissed: "do-not-submit" } },
 }));
 const introduction = { id: hearing.it.id, number: 1 };
+await done(kbt.PUT("/v1/consultations/{id}/response/sections/{number}", {
+  params: { path: introduction, header: { "If-None-Match": "*" } },
+  body: { title: "Innledning", text: "Vi støtter forslaget." },
+}));
 const section = () => done(kbt.GET("/v1/consultations/{id}/response/sections/{number}", { params: { path: introduction } }));
 const old = (await section()).tag;
 const write = (by: typeof kbt, text: string) =>
@@ -201,8 +204,15 @@ await done(write(sagatun, "Vi støtter forslaget. Ring oss på 22 33 44 55."));
 const overtaken = await refused(write(kbt, "Vi støtter forslaget fullt ut."));
 say(part({ kind: overtaken.difference!.find(it => it.kind === "theirs")?.kind }));
 
+// A person looks at the telephone number.
+await refused(kbt.POST("/v1/consultations/{id}/response/signing", { params: on }));
+const findings = await done(kbt.GET("/v1/consultations/{id}/response/findings", { params: { ...on, query: { confirmed: false } } }));
+const person = (await done(operator.POST("/v1/persons", { body: { name: "Kari Nordmann" } }))).it.id;
+await done(operator.PUT("/v1/centres/{id}/staff/{person}", { params: { path: { id: "kbt", person } }, body: { role: "editor" } }));
+const kari = await newsroom("kbt", "editor", person);
+await done(kari.POST("/v1/consultations/{id}/response/findings/{finding}/confirm", { params: { path: { id: hearing.it.id, finding: findings.it.items[0]!.id } } }));
+
 // Each signs what it has read.
-await done(kbt.POST("/v1/consultations/{id}/response/freeze", { params: on }));
 await done(kbt.POST("/v1/consultations/{id}/response/signing", { params: on }));
 const { hash } = (await section()).it;
 const sign = (by: typeof kbt, centre: string, hash: string) =>
@@ -211,17 +221,8 @@ await refused(sign(leader, "kbt", "0".repeat(64)));
 await done(sign(leader, "kbt", hash));
 await done(sign(await newsroom("sagatun", "leader"), "sagatun", hash));
 
-// A person looks at the telephone number.
-const submit = (body: components["schemas"]["SubmissionRequest"]) => kbt.POST("/v1/consultations/{id}/response/submit", { params: on, body });
-await refused(submit({ channel: "regjeringen.no" }));
-const findings = await done(kbt.GET("/v1/consultations/{id}/response/findings", { params: { ...on, query: { confirmed: false } } }));
-const person = (await done(operator.POST("/v1/persons", { body: { name: "Kari Nordmann" } }))).it.id;
-await done(operator.PUT("/v1/centres/{id}/staff/{person}", { params: { path: { id: "kbt", person } }, body: { role: "editor" } }));
-const kari = await newsroom("kbt", "editor", person);
-await done(kari.POST("/v1/consultations/{id}/response/findings/{finding}/confirm", { params: { path: { id: hearing.it.id, finding: findings.it.items[0]!.id } } }));
-
 // What was sent is known by its hash.
-await done(submit({ channel: "regjeringen.no", format: "docx" }));
+await done(kbt.POST("/v1/consultations/{id}/response/submit", { params: on, body: { channel: "regjeringen.no", format: "docx" } }));
 const file = await done(everybody.GET("/v1/consultations/{id}/submission/file", { params: on, parseAs: "arrayBuffer" }));
 const sha256 = createHash("sha256").update(new Uint8Array(file.it)).digest("hex");
 say((await answer(everybody.GET("/v1/submissions/{sha256}", { params: { path: { sha256 } } }))).it.signatories.length);

@@ -152,7 +152,6 @@ public class DyingInTheMiddleOfASubmission
                 sections,
             }
         );
-        await Posted(kbt, $"{path}/response/freeze", null);
         var signing = await Posted(kbt, $"{path}/response/signing", null);
         var read = signing
             .GetProperty("sections")

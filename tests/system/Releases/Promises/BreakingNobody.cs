@@ -32,6 +32,9 @@ public class BreakingNobody
         // Released in 0.3.0. Requests without a body still work, but a regenerated client needs an argument.
         "POST /v1/activities/{}/confirm: a body is taken now",
         "POST /v1/activities/{}/hold: a body is taken now",
+        // Removed in 0.15.0 with the timetable, which could abandon a text or leave refusals out of the letter.
+        "POST /v1/consultations/{}/response/freeze: is gone",
+        "POST /v1/consultations/{}/response/signing/end: is gone",
     ];
 
     [Fact]

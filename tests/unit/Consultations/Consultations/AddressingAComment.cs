@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Consultations;
 
 public class AddressingAComment
 {
-    private static readonly Consultation draft = Begin(TwoOfThree, leadFinishes: true);
+    private static readonly Consultation draft = Begin(TwoOfThree);
 
     [Theory]
     [InlineData(true, false, "response.discussion response.reading"), InlineData(true, true, "response.discussion")]

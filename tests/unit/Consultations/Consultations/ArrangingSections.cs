@@ -40,10 +40,7 @@ public class ArrangingSections
     {
         Assert.Equal("response.not_lead", OutcomeCode(Begun.Response.MoveSection(WorkContext(Editor(Varres)), 2, 1)));
         Assert.Equal("response.not_lead", OutcomeCode(Begun.Response.DeleteSection(WorkContext(Editor(Varres)), 2)));
-        Assert.Equal(
-            "response.not_drafting",
-            OutcomeCode(Begun.Frozen().Response.DeleteSection(WorkContext(Editor(Kbt)), 2))
-        );
+        Assert.Equal("response.not_drafting", OutcomeCode(Signing.Response.DeleteSection(WorkContext(Editor(Kbt)), 2)));
         Assert.Equal("section.not_found", OutcomeCode(Begun.Response.DeleteSection(WorkContext(Editor(Kbt)), 3)));
         Assert.Equal("section.not_found", OutcomeCode(Begun.Response.MoveSection(WorkContext(Editor(Kbt)), 2, 2)));
     }
@@ -51,18 +48,14 @@ public class ArrangingSections
     [Fact]
     public void deleting_a_signed_section_asks_its_signers_again_and_moving_does_not()
     {
-        var reopened = Signing
-            .Signed(Varres)
-            .After(it => it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), "For langt", "hash"));
+        var reopened = Signing.Signed(Varres).After(it => it.Reopen(WorkContext(Editor(Kbt)), "For langt", "hash"));
         var moved = reopened.After(it => it.MoveSection(WorkContext(Editor(Kbt)), 2, 1));
         Assert.Single(moved.Response.ValidSignatures);
         var deleted = moved.After(it => it.DeleteSection(WorkContext(Editor(Kbt)), 2));
         Assert.Equal([2], deleted.Response.LapsedSectionsOf(deleted.Response.Verdicts[0]).AsEnumerable());
         Assert.Contains(Varres, deleted.Response.PartiesWithPendingVerdict);
 
-        var signing = deleted
-            .Frozen()
-            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), deleted.EnforcedTimeLimits)));
+        var signing = deleted.After(it => it.BeginSigning(WorkContext(Editor(Kbt))));
         var read = signing.VerdictOf(Varres) with
         {
             Read =
@@ -71,22 +64,5 @@ public class ArrangingSections
             ],
         };
         Assert.Single(signing.After(signing.Judge(read)).Response.ValidSignatures);
-    }
-
-    [Fact]
-    public void an_open_amendment_to_a_deleted_section_does_not_block_signing()
-    {
-        var proposed = Begun.After(it =>
-            it.ProposeAmendment(WorkContext(Editor(Varres), Begun.EnforcedTimeLimits), new(0, 2, 1, 0, 0, "hash"))
-        );
-        Assert.Equal(
-            "response.amendments_open",
-            OutcomeCode(proposed.Frozen().Response.BeginSigning(WorkContext(Editor(Kbt), proposed.EnforcedTimeLimits)))
-        );
-        var deleted = proposed.After(it => it.DeleteSection(WorkContext(Editor(Kbt)), 2)).Frozen();
-        Assert.Equal(
-            "yes",
-            OutcomeCode(deleted.Response.BeginSigning(WorkContext(Editor(Kbt), deleted.EnforcedTimeLimits)))
-        );
     }
 }

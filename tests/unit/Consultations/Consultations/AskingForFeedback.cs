@@ -6,15 +6,14 @@ namespace NetworkBackend.Tests.Consultations;
 
 public class AskingForFeedback
 {
-    private static readonly Consultation draft = Begin(TwoOfThree, leadFinishes: true);
+    private static readonly Consultation draft = Begin(TwoOfThree);
     private static readonly DateOnly today = Oslo.DayOf(Noon);
 
     [Fact]
-    public void only_the_lead_of_a_text_without_stops_sets_a_reply_date_and_not_in_the_past()
+    public void only_the_lead_sets_a_reply_date_and_not_in_the_past()
     {
         Assert.Equal("yes", OutcomeCode(DecisionsOf(Kbt, draft).ChangeReplyDate(today)));
         Assert.Equal("response.not_lead", OutcomeCode(DecisionsOf(Varres, draft).ChangeReplyDate(today)));
-        Assert.Equal("response.follows_plan", OutcomeCode(DecisionsOf(Kbt, Begun).ChangeReplyDate(today)));
         Assert.Equal(
             "response.reply_date_invalid",
             OutcomeCode(DecisionsOf(Kbt, draft).ChangeReplyDate(today.AddDays(-1)))
@@ -37,7 +36,7 @@ public class AskingForFeedback
     public void a_party_replies_once_for_itself_and_only_to_a_draft()
     {
         var replied = draft.After(DecisionsOf(Varres, draft).ReplyNothingToAdd(Varres));
-        var signing = draft.After(it => it.BeginSigning(WorkContext(Editor(Kbt), Planning.UnlimitedPlan)));
+        var signing = draft.After(it => it.BeginSigning(WorkContext(Editor(Kbt))));
 
         Assert.Equal("so", OutcomeCode(DecisionsOf(Varres, replied).ReplyNothingToAdd(Varres)));
         Assert.Equal("response.not_your_reply", OutcomeCode(DecisionsOf(Kbt, draft).ReplyNothingToAdd(Varres)));

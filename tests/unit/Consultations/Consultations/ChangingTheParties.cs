@@ -5,9 +5,7 @@ namespace NetworkBackend.Tests.Consultations;
 
 public class ChangingTheParties
 {
-    private static readonly Consultation ended = Signing
-        .Signed(Kbt, Varres)
-        .After(it => it.EndSigning(WorkContext(Editor(Kbt))));
+    private static readonly Consultation signed = Signing.Signed(Kbt, Varres);
 
     [Fact]
     public void a_new_party_can_write_open_sections_but_not_assigned_sections()
@@ -21,19 +19,12 @@ public class ChangingTheParties
     }
 
     [Fact]
-    public void a_new_party_can_sign_after_the_lead_ended_the_sign_off() =>
-        Assert.Equal(3, ended.After(Add(ended, Sagatun)).Signed(Sagatun).Response.ValidSignatures.Count());
-
-    [Fact]
     public void a_party_change_is_refused_for_the_wrong_caller_and_after_submission()
     {
-        var submitted = ended.After(ended.Submit());
+        var submitted = signed.After(signed.Submit());
         var full = Begun with { Response = Begun.Response with { Parties = [.. Enumerable.Repeat(Kbt, 201)] } };
 
-        Assert.Equal(
-            "response.not_lead",
-            OutcomeCode(Begun.Response.AddParty(WorkContext(Leader(Varres), Begun.EnforcedTimeLimits), Sagatun))
-        );
+        Assert.Equal("response.not_lead", OutcomeCode(Begun.Response.AddParty(WorkContext(Leader(Varres)), Sagatun)));
         Assert.Equal(
             "response.not_lead",
             OutcomeCode(Begun.Response.HandOverLead(WorkContext(Leader(Varres)), Varres, isCentre: true))
@@ -63,11 +54,10 @@ public class ChangingTheParties
     [Fact]
     public void the_quorum_is_checked_again_when_a_needed_signer_leaves()
     {
-        var left = ended.After(ended.Leave(Leader(Varres), Varres));
+        var left = signed.After(signed.Leave(Leader(Varres), Varres));
 
         Assert.Equal("response.not_ready", OutcomeCode(left.Submit()));
-        Assert.Equal(ResponseState.Abandoned, left.After(left.ApplyDueSteps(Deadline)).Response.State);
-        Assert.Equal("yes", OutcomeCode(ended.After(ended.Leave(Leader(Bikuben), Bikuben)).Submit()));
+        Assert.Equal("yes", OutcomeCode(signed.After(signed.Leave(Leader(Bikuben), Bikuben)).Submit()));
     }
 
     [Fact]
@@ -79,16 +69,7 @@ public class ChangingTheParties
         Assert.Equal(
             "consultation.not_owner",
             OutcomeCode(
-                left.ChangeAndResumeSignOff(
-                    Leader(Kbt),
-                    null,
-                    ConsultationChange.None with
-                    {
-                        Title = "Ny",
-                    },
-                    Noon,
-                    NothingMissing
-                )
+                left.Change(Leader(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon, NothingMissing)
             )
         );
     }
@@ -103,21 +84,6 @@ public class ChangingTheParties
 
         Assert.Equal(new(PartyChangeKind.Leads, Sagatun), Assert.Single(seen.ChangesUnseenBy(Varres)));
         Assert.Equal(2, seen.ChangesUnseenBy(Bikuben).Length);
-    }
-
-    [Fact]
-    public void a_response_abandoned_for_a_missed_quorum_can_be_reopened_before_the_deadline()
-    {
-        var now = Deadline.AddDays(-1);
-        var abandoned = Signing.After(Signing.ApplyDueSteps(now));
-        var reopened = abandoned.After(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", now));
-
-        Assert.Equal(ResponseState.Drafting, reopened.After(reopened.ApplyDueSteps(now.AddHours(20))).Response.State);
-        Assert.Equal(PartyChangeKind.Resumed, Assert.Single(reopened.Response.ChangesUnseenBy(Varres)).Kind);
-        Assert.Equal(
-            "consultation.deadline_passed",
-            OutcomeCode(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", Deadline.AddHours(1)))
-        );
     }
 
     [Fact]
@@ -158,5 +124,5 @@ public class ChangingTheParties
         jointText.RemoveParty(Editor(Kbt), party, new([], jointText.Response));
 
     private static Decision<ConsultationEvent> Add(Consultation to, OrganisationId party) =>
-        to.Response.AddParty(WorkContext(Editor(Kbt), to.EnforcedTimeLimits), party);
+        to.Response.AddParty(WorkContext(Editor(Kbt)), party);
 }

@@ -18,26 +18,14 @@ public class CorrectingTheHeadline
     )
     {
         GivenVerdict fromOldPage = new(Verdict.Sign, Except: [], Text: null, Hashes: []) { Reference = read ?? "" };
-        Assert.All([false, true], leadFinishes =>
-        {
-            var jointText = Reopened(leadFinishes) with { Profile = Profile with { Reference = read } };
+        var jointText = Reopened() with { Profile = Profile with { Reference = read } };
 
-            var changed = jointText.After(
-                jointText.ChangeAndResumeSignOff(
-                    Editor(Kbt),
-                    null,
-                    renumbering with
-                    {
-                        Reference = printed,
-                    },
-                    Noon,
-                    NothingMissing
-                )
-            );
+        var changed = jointText.After(
+            jointText.Change(Editor(Kbt), null, renumbering with { Reference = printed }, Noon, NothingMissing)
+        );
 
-            Assert.Equal(staysSigned, changed.Response.ValidSignatures.Any());
-            Assert.Equal(staysSigned, changed.CheckHeadlineUnchanged(fromOldPage) is null);
-        });
+        Assert.Equal(staysSigned, changed.Response.ValidSignatures.Any());
+        Assert.Equal(staysSigned, changed.CheckHeadlineUnchanged(fromOldPage) is null);
     }
 
     [Fact]
@@ -45,15 +33,15 @@ public class CorrectingTheHeadline
     {
         ConsultationChanged stored = new(Profile with { Title = "Mer tvang" }, Deadline, PlanRule.Usual);
 
-        Assert.Single(Reopened(leadFinishes: false).With(stored).Response.ValidSignatures);
+        Assert.Single(Reopened().With(stored).Response.ValidSignatures);
     }
 
     [Fact]
     public void a_correction_after_the_deadline_clears_signatures_and_leaves_the_consultation_closed()
     {
-        var late = Late(leadFinishes: true);
+        var late = Late();
 
-        var changed = late.After(late.ChangeAndResumeSignOff(Editor(Kbt), null, renumbering, dayAfter, NothingMissing));
+        var changed = late.After(late.Change(Editor(Kbt), null, renumbering, dayAfter, NothingMissing));
 
         Assert.Equal(("26/2", ConsultationState.Closed), (changed.Profile.Reference, changed.State));
         Assert.Empty(changed.Response.ValidSignatures);
@@ -62,28 +50,23 @@ public class CorrectingTheHeadline
     [Fact]
     public void a_correction_after_the_deadline_is_refused_if_the_text_cannot_be_corrected()
     {
-        var abandoned = Late(leadFinishes: true).After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
-        var handedOver = Late(leadFinishes: true)
-            .After(it => it.HandOverLead(WorkContext(Editor(Kbt)), Varres, isCentre: true));
+        var abandoned = Late().After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
+        var handedOver = Late().After(it => it.HandOverLead(WorkContext(Editor(Kbt)), Varres, isCentre: true));
 
-        Assert.All([Late(leadFinishes: false), abandoned, handedOver], it =>
+        Assert.All([abandoned, handedOver], it =>
             Assert.Equal(
                 "consultation.is_closed",
-                OutcomeCode(it.ChangeAndResumeSignOff(Editor(Kbt), null, renumbering, dayAfter, NothingMissing))
+                OutcomeCode(it.Change(Editor(Kbt), null, renumbering, dayAfter, NothingMissing))
             )
         );
     }
 
-    private static Consultation Late(bool leadFinishes)
+    private static Consultation Late()
     {
-        var jointText = Reopened(leadFinishes);
+        var jointText = Reopened();
         return jointText.After(jointText.ApplyDueSteps(dayAfter));
     }
 
-    private static Consultation Reopened(bool leadFinishes) =>
-        Begin(TwoOfThree, leadFinishes: leadFinishes)
-            .Frozen()
-            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Planning.UnlimitedPlan)))
-            .Signed(Varres)
-            .After(it => it.Reopen(WorkContext(Editor(Kbt), Planning.UnlimitedPlan), "Feil sak", "hash"));
+    private static Consultation Reopened() =>
+        Signing.Signed(Varres).After(it => it.Reopen(WorkContext(Editor(Kbt)), "Feil sak", "hash"));
 }

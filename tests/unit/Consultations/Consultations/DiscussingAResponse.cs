@@ -8,12 +8,8 @@ public class DiscussingAResponse
 {
     private static readonly Consultation discussed = Begun
         .After(it => it.WriteSection(WorkContext(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Varres)))
-        .After(it =>
-            it.ProposeAmendment(WorkContext(Editor(Bikuben), Begun.EnforcedTimeLimits), new(0, 1, 1, 0, 2, "stored"))
-        )
+        .After(it => it.ProposeAmendment(WorkContext(Editor(Bikuben)), new(0, 1, 1, 0, 2, "stored")))
         .With(new Commented(Id: 1, Section: 1, Thread: null, "stored") { HasOwnMail = true });
-
-    private static readonly DateTimeOffset stop = discussed.EnforcedTimeLimits.CommentStop;
 
     [Theory]
     [InlineData("public", "response.not_found", "response.not_found")]
@@ -38,12 +34,11 @@ public class DiscussingAResponse
     [Theory]
     [InlineData(ResponseState.None, "response.not_found", "response.not_found")]
     [InlineData(ResponseState.Drafting, "yes", "yes")]
-    [InlineData(ResponseState.Frozen, "yes", "yes")]
-    [InlineData(ResponseState.Signing, "response.not_discussed", "yes")]
-    [InlineData(ResponseState.Ready, "response.not_discussed", "yes")]
+    [InlineData(ResponseState.Signing, "yes", "yes")]
+    [InlineData(ResponseState.Ready, "yes", "yes")]
     [InlineData(ResponseState.Submitted, "response.not_discussed", "response.not_under_way")]
     [InlineData(ResponseState.Abandoned, "response.not_discussed", "response.not_under_way")]
-    public void discussion_ends_when_signing_begins_but_comments_can_be_resolved_until_submission(
+    public void discussion_goes_on_until_the_response_is_submitted_or_abandoned(
         ResponseState state,
         string says,
         string resolves
@@ -85,25 +80,6 @@ public class DiscussingAResponse
         );
     }
 
-    /// <summary>The stop is the last instant; what was said by then is still settled and decided.</summary>
-    [Theory]
-    [InlineData("lead", "response.comments_over")]
-    [InlineData("contributor", "response.comments_over")]
-    [InlineData("operator", "yes")]
-    public void after_the_comment_stop_parties_can_resolve_and_decide_but_not_propose_or_comment(
-        string who,
-        string says
-    )
-    {
-        Assert.All(steps, step =>
-            Assert.Equal((step, "yes"), (step, OutcomeCode(Step(discussed, step, Who(who), stop))))
-        );
-        Assert.Equal(
-            [("propose", says), ("comment", says), ("resolve", "yes"), ("accept", "yes"), ("reject", "yes")],
-            steps.Select(step => (step, OutcomeCode(Step(discussed, step, Who(who), stop.AddMicroseconds(1)))))
-        );
-    }
-
     [Theory]
     [InlineData(0, 1, "section.not_found")]
     [InlineData(3, 1, "section.not_found")]
@@ -115,7 +91,7 @@ public class DiscussingAResponse
             outcome,
             OutcomeCode(
                 discussed.Response.ProposeAmendment(
-                    WorkContext(Editor(Varres), discussed.EnforcedTimeLimits),
+                    WorkContext(Editor(Varres)),
                     new(0, section, version, 0, 2, "stored")
                 )
             )
@@ -220,7 +196,7 @@ public class DiscussingAResponse
         return step switch
         {
             "propose" => consultation.Response.ProposeAmendment(
-                WorkContext(by, consultation.EnforcedTimeLimits, now, notOpen),
+                WorkContext(by, now, notOpen),
                 new(0, 1, 2, 0, 2, "stored")
             ),
             "comment" => consultation.Comment(by, new(Section: 1, Thread: 1, "Ja."), now),

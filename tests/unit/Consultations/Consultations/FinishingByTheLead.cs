@@ -68,14 +68,6 @@ public class FinishingByTheLead
         Assert.Equal("response.not_drafting", OutcomeCode(asked.Write(Varres, 1, "Nei.")));
 
     [Fact]
-    public void the_text_cannot_be_corrected_after_the_sign_off_was_ended()
-    {
-        var ended = asked.Signed(Varres).After(it => it.EndSigning(WorkContext(Editor(Kbt))));
-
-        Assert.Equal("response.not_drafting", OutcomeCode(ended.Write(Kbt, 1, "Nei.")));
-    }
-
-    [Fact]
     public void a_correction_with_personal_data_needs_a_persons_confirmation()
     {
         var writtenSection = Section(1, "Ring 22 33 44 55.");
@@ -104,10 +96,8 @@ public class FinishingByTheLead
     }
 
     [Fact]
-    public void a_draft_with_a_plan_gives_the_parties_a_reading_task() =>
-        Assert.All([Begun, Begun.Frozen()], it =>
-            Assert.Equal(WaitingTypes.Reading, TasksOf(Varres, it).Single().Type)
-        );
+    public void a_draft_gives_the_parties_a_reading_task() =>
+        Assert.Equal(WaitingTypes.Reading, TasksOf(Varres, Begun).Single().Type);
 
     [Theory, InlineData("reservation", false), InlineData("earlier words", true)]
     public void reopening_drops_a_signature_whose_reservation_was_erased(string erased, bool isSigned)
@@ -119,7 +109,7 @@ public class FinishingByTheLead
             .After(asked.Judge(verdict, "Ikke alt."))
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [erased]))
-            .After(it => it.Reopen(WorkContext(Editor(Kbt), Planning.UnlimitedPlan), "Likevel", "hash"));
+            .After(it => it.Reopen(WorkContext(Editor(Kbt)), "Likevel", "hash"));
 
         Assert.Equal(isSigned, resumed.Response.ValidSignatures.Any());
     }
@@ -135,7 +125,7 @@ public class FinishingByTheLead
             .Signed(Varres)
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [section.Stored]))
-            .After(it => it.Reopen(WorkContext(Editor(Kbt), Planning.UnlimitedPlan), "Likevel", "hash"));
+            .After(it => it.Reopen(WorkContext(Editor(Kbt)), "Likevel", "hash"));
 
         Assert.Empty(resumed.Response.ValidSignatures);
     }
@@ -144,7 +134,7 @@ public class FinishingByTheLead
     public void the_tasks_of_an_oral_hearing_are_due_with_the_written_notes()
     {
         var due = Deadline.AddDays(-7);
-        var draft = Begin(TwoOfThree, leadFinishes: true) with
+        var draft = Begin(TwoOfThree) with
         {
             Profile = Profile with { Kind = JointTextKind.OralHearing, NotesDue = due },
         };
@@ -170,7 +160,7 @@ public class FinishingByTheLead
 
         bool StaysSigned(ConsultationChange change) =>
             jointText
-                .After(jointText.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, now, NothingMissing))
+                .After(jointText.Change(Editor(Kbt), basedOn: null, change, now, NothingMissing))
                 .Response.ValidSignatures.Any();
     }
 
@@ -190,9 +180,7 @@ public class FinishingByTheLead
     {
         var signed = asked.Signed(Varres);
         var change = ConsultationChange.None with { Title = "Mer tvang" };
-        var renamed = signed.After(
-            signed.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, Noon, NothingMissing)
-        );
+        var renamed = signed.After(signed.Change(Editor(Kbt), basedOn: null, change, Noon, NothingMissing));
 
         var corrected = Corrected(renamed.Signed(Varres), "Vi avviser forslaget.");
 
@@ -216,8 +204,7 @@ public class FinishingByTheLead
         jointText.After(jointText.Write(Kbt, 1, words));
 
     private static Consultation Asked(Quorum quorum) =>
-        Begin(quorum, leadFinishes: true)
-            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Planning.UnlimitedPlan)));
+        Begin(quorum).After(it => it.BeginSigning(WorkContext(Editor(Kbt))));
 
     private static ResponseStep[] TasksOf(OrganisationId party, Consultation jointText) =>
         [.. ResponseTasks.ForParty(jointText, party, PartyDiscussion.None, Noon)];

@@ -9,8 +9,8 @@ public class FixingTheFile
     private const string Stream = "consultation/h:con-1";
     private static readonly Caller lead = Editor(Kbt);
     private static readonly DateTimeOffset nextYear = Deadline.AddYears(1);
-    private static readonly Consultation signed = Begin(TwoOfThree, leadFinishes: true)
-        .After(it => it.BeginSigning(WorkContext(lead, Planning.UnlimitedPlan)))
+    private static readonly Consultation signed = Begin(TwoOfThree)
+        .After(it => it.BeginSigning(WorkContext(lead)))
         .Signed(Kbt, Varres);
 
     private static readonly Consultation finished = signed.After(signed.FixFile());
@@ -42,7 +42,7 @@ public class FixingTheFile
         Assert.All([none with { Title = "Ny" }, none with { Issuer = "Ny" }, none with { Reference = "Ny" }], it =>
             Assert.Equal(
                 "response.file_fixed",
-                OutcomeCode(finished.ChangeAndResumeSignOff(Caller.System, null, it, Noon, NothingMissing))
+                OutcomeCode(finished.Change(Caller.System, null, it, Noon, NothingMissing))
             )
         );
 
@@ -50,12 +50,10 @@ public class FixingTheFile
             new AllowedActions(finished, by, Noon).ForResponse().Where(it => it != ResponseAction.ConfirmSending);
     }
 
-    [Theory, InlineData(false), InlineData(true)]
-    public void a_year_later_the_lead_still_has_the_sending_task_and_can_confirm_sending(bool leadFinishes)
+    [Fact]
+    public void a_year_later_the_lead_still_has_the_sending_task_and_can_confirm_sending()
     {
-        var ready = leadFinishes ? signed : Signing.Signed(Kbt, Varres, Bikuben);
-        var jointText = ready.After(ready.FixFile());
-        var late = jointText.After(jointText.ApplyDueSteps(nextYear));
+        var late = finished.After(finished.ApplyDueSteps(nextYear));
         Assert.Null(late.Response.Submission);
         Assert.Equal(WaitingTypes.Sending, TasksOf(Kbt, late, nextYear).Single().Type);
 

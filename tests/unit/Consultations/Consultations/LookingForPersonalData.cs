@@ -62,7 +62,7 @@ public class LookingForPersonalData
     }
 
     [Fact]
-    public void a_finding_in_a_dissent_must_be_confirmed_by_the_dissenting_centre()
+    public void a_finding_in_a_dissent_is_confirmed_by_the_dissenting_centre_or_the_lead()
     {
         var signing = Signing.Signed(Kbt, Varres);
         var dissent = signing.VerdictOf(Bikuben, Verdict.Dissent) with
@@ -74,8 +74,9 @@ public class LookingForPersonalData
         Assert.Equal(ResponseState.Signing, answered.Response.State);
         Assert.Equal(
             "finding.others_words",
-            OutcomeCode(answered.Response.ConfirmFinding(WorkContext(Person(Kbt)), id))
+            OutcomeCode(answered.Response.ConfirmFinding(WorkContext(Person(Varres)), id))
         );
+        Assert.Equal("yes", OutcomeCode(answered.Response.ConfirmFinding(WorkContext(Person(Kbt)), id)));
         Assert.Equal(
             ResponseState.Ready,
             answered.After(it => it.ConfirmFinding(WorkContext(Person(Bikuben)), id)).Response.State
@@ -83,65 +84,15 @@ public class LookingForPersonalData
     }
 
     [Fact]
-    public void a_finding_in_a_hidden_verdict_is_visible_only_to_its_centre()
-    {
-        var signing = Sign(Begin(TwoOfThree, hides: true));
-        var dissent = signing.VerdictOf(Bikuben, Verdict.Dissent) with
-        {
-            Findings = KnownFindings(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
-        };
-        var hidden = signing.After(signing.Judge(dissent, Called));
-        var placedFinding = hidden.Response.PersonalDataFindings.Single();
-        Assert.Empty(hidden.Response.FindingsShownTo(Editor(Kbt)));
-        Assert.Equal([placedFinding], hidden.Response.FindingsShownTo(Editor(Bikuben)));
-        Assert.Equal(
-            "finding.not_found",
-            OutcomeCode(hidden.Response.ConfirmFinding(WorkContext(Person(Kbt)), placedFinding.Finding.Id))
-        );
-    }
-
-    [Fact]
     public void an_open_finding_blocks_submission_even_after_the_quorum_is_met()
     {
         var signed = Sign(found).Signed(Kbt, Varres);
-        var over = signed.After(signed.ApplyDueSteps(signed.EnforcedTimeLimits.SignOffStop.AddDays(1)));
-        Assert.Equal((ResponseState.Signing, SignOffOutcome.Met), (over.Response.State, over.Response.SignOff));
-        Assert.Equal("response.findings_open", OutcomeCode(over.Submit()));
-        Assert.Equal(
-            ResponseState.Ready,
-            over.After(it => it.ConfirmFinding(WorkContext(Person(Kbt)), finding)).Response.State
-        );
-    }
 
-    /// <summary>Who says no and does nothing more has not the last word on what the others signed.</summary>
-    [Theory]
-    [InlineData(IfMissed.DoNotSubmit, 2, true)]
-    [InlineData(IfMissed.SubmitForSigners, 3, false)]
-    public void after_the_sign_off_stop_the_lead_can_confirm_a_finding_in_another_centres_dissent(
-        IfMissed ifMissed,
-        int atLeast,
-        bool names
-    )
-    {
-        var begun = Begin(new(atLeast, [], ifMissed));
-        var signing = Sign(begun).Signed(Kbt, Varres);
-        var dissent = signing.VerdictOf(Bikuben, Verdict.Dissent) with
-        {
-            Findings = KnownFindings(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
-        };
-        var over = signing.After(signing.Judge(dissent, Called));
-        over = over.After(over.ApplyDueSteps(over.EnforcedTimeLimits.SignOffStop.AddDays(1)));
-        Assert.Equal(names ? ResponseState.Signing : ResponseState.Ready, over.Response.State);
-        Assert.Equal(names ? [Bikuben] : [], over.Response.PendingReviewers.AsEnumerable());
-        if (names)
-        {
-            Assert.Equal(
-                ResponseState.Ready,
-                over.After(it =>
-                    it.ConfirmFinding(WorkContext(Person(Kbt)), it.PersonalDataFindings.Single().Finding.Id)
-                ).Response.State
-            );
-        }
+        Assert.Equal("response.findings_open", OutcomeCode(signed.Submit()));
+        Assert.Equal(
+            "yes",
+            OutcomeCode(signed.After(it => it.ConfirmFinding(WorkContext(Person(Kbt)), finding)).Submit())
+        );
     }
 
     [Fact]
@@ -151,41 +102,35 @@ public class LookingForPersonalData
         Assert.Equal("finding.too_many", OutcomeCode(Begun.Write(Kbt, 1, many)));
     }
 
-    [Theory]
-    [InlineData(LockingStep.Freeze, ResponseState.Frozen), InlineData(LockingStep.BeginSigning, ResponseState.Signing)]
-    public void the_lead_can_confirm_findings_and_freeze_or_begin_signing_in_one_decision(
-        LockingStep step,
-        ResponseState reached
-    )
+    [Fact]
+    public void the_lead_can_confirm_findings_and_begin_signing_in_one_decision()
     {
-        var before = step == LockingStep.Freeze ? found : found.Frozen();
-        Assert.Equal("response.findings_open", OutcomeCode(Advance(before, Person(Kbt), step)));
-        Assert.Equal("response.not_lead", OutcomeCode(Advance(before, Person(Varres), step, finding)));
-        Assert.Equal("finding.person_required", OutcomeCode(Advance(before, Editor(Kbt), step, finding)));
+        Assert.Equal("response.findings_open", OutcomeCode(Ask(found, Person(Kbt))));
+        Assert.Equal("response.not_lead", OutcomeCode(Ask(found, Person(Varres), finding)));
+        Assert.Equal("finding.person_required", OutcomeCode(Ask(found, Editor(Kbt), finding)));
 
-        var after = before.After(Advance(before, Person(Kbt), step, finding, finding, new("fnd-aaaaaaaaaaaa")));
+        var after = found.After(Ask(found, Person(Kbt), finding, finding, new("fnd-aaaaaaaaaaaa")));
 
-        Assert.Equal((reached, finding), (after.Response.State, after.Response.ConfirmedFindings.Single()));
-        Assert.Equal("so", OutcomeCode(Advance(after, Person(Kbt), step, finding)));
+        Assert.Equal(
+            (ResponseState.Signing, finding),
+            (after.Response.State, after.Response.ConfirmedFindings.Single())
+        );
+        Assert.Equal("so", OutcomeCode(Ask(after, Person(Kbt), finding)));
     }
 
     [Fact]
-    public void a_finding_written_meanwhile_stops_the_freeze_but_confirmations_are_kept()
+    public void a_finding_written_meanwhile_stops_the_signing_but_confirmations_are_kept()
     {
         var written = found.After(found.Write(Kbt, 2, Called));
-        var after = written.After(Advance(written, Person(Kbt), LockingStep.Freeze, finding));
+        var after = written.After(Ask(written, Person(Kbt), finding));
         Assert.Equal(
             (ResponseState.Drafting, finding),
             (after.Response.State, after.Response.ConfirmedFindings.Single())
         );
-        Assert.Equal(
-            "response.not_frozen",
-            OutcomeCode(Advance(written, Person(Kbt), LockingStep.BeginSigning, finding))
-        );
     }
 
     [Fact]
-    public void a_finding_in_another_centres_dissent_does_not_block_freezing_again()
+    public void a_finding_in_another_centres_dissent_does_not_block_asking_again()
     {
         var dissent = Signing.VerdictOf(Bikuben, Verdict.Dissent) with
         {
@@ -193,20 +138,13 @@ public class LookingForPersonalData
         };
         var reopened = Signing
             .After(Signing.Judge(dissent, Called))
-            .After(it => it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), "Uenighet", "hash"));
-        Assert.Equal(
-            ResponseState.Frozen,
-            reopened.After(Advance(reopened, Person(Kbt), LockingStep.Freeze)).Response.State
-        );
+            .After(it => it.Reopen(WorkContext(Editor(Kbt)), "Uenighet", "hash"));
+        Assert.Equal(ResponseState.Signing, reopened.After(Ask(reopened, Person(Kbt))).Response.State);
     }
 
-    private static Decision<ConsultationEvent> Advance(
-        Consultation state,
-        Caller by,
-        LockingStep step,
-        params FindingId[] confirmed
-    ) => state.Response.ConfirmFindingsAndAdvance(WorkContext(by, state.EnforcedTimeLimits), new(step, [.. confirmed]));
+    private static Decision<ConsultationEvent> Ask(Consultation state, Caller by, params FindingId[] confirmed) =>
+        state.Response.ConfirmFindingsAndBeginSigning(WorkContext(by), new([.. confirmed]));
 
     private static Consultation Sign(Consultation begun) =>
-        begun.Frozen().After(it => it.BeginSigning(WorkContext(Editor(Kbt), begun.EnforcedTimeLimits)));
+        begun.After(it => it.BeginSigning(WorkContext(Editor(Kbt))));
 }

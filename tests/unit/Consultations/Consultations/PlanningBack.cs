@@ -6,105 +6,59 @@ namespace NetworkBackend.Tests.Consultations;
 public class PlanningBack
 {
     [Fact]
-    public void planned_steps_keep_the_deadlines_local_hour_across_a_clock_change()
-    {
-        // From summer time back into winter time: the same hour there is another one in UTC.
-        var plan = Planning.CalculatePlan(new(2026, 4, 2, 10, 0, 0, TimeSpan.Zero), new(21, 10, 3, []));
-        Assert.Equal(new DateTimeOffset(2026, 3, 12, 11, 0, 0, TimeSpan.Zero), plan.DraftFreeze);
-        Assert.Equal(new DateTimeOffset(2026, 3, 23, 11, 0, 0, TimeSpan.Zero), plan.CommentStop);
-        Assert.Equal(new DateTimeOffset(2026, 3, 30, 10, 0, 0, TimeSpan.Zero), plan.SignOffStop);
-    }
+    public void reminders_keep_the_deadlines_local_hour_across_a_clock_change() =>
+        Assert.Equal(
+            [new(2026, 3, 23, 11, 0, 0, TimeSpan.Zero), new DateTimeOffset(2026, 3, 30, 10, 0, 0, TimeSpan.Zero)],
+            Planning.ReminderTimes(new(2026, 4, 2, 10, 0, 0, TimeSpan.Zero), new(0, 0, 0, [3, 10])).AsEnumerable()
+        );
 
     [Fact]
-    public void a_step_in_the_hour_skipped_by_summer_time_uses_the_winter_offset() =>
+    public void a_reminder_in_the_hour_skipped_by_summer_time_uses_the_winter_offset() =>
         Assert.Equal(
             new DateTimeOffset(2026, 3, 29, 1, 30, 0, TimeSpan.Zero),
-            Planning.CalculatePlan(new(2026, 3, 30, 0, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop
+            Planning.ReminderTimes(new(2026, 3, 30, 0, 30, 0, TimeSpan.Zero), new(0, 0, 0, [1])).Single()
         );
 
     [Fact]
-    public void a_step_in_the_hour_repeated_by_winter_time_uses_the_first_occurrence() =>
+    public void a_reminder_in_the_hour_repeated_by_winter_time_uses_the_first_occurrence() =>
         Assert.Equal(
             new DateTimeOffset(2026, 10, 25, 0, 30, 0, TimeSpan.Zero),
-            Planning.CalculatePlan(new(2026, 10, 26, 1, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop
+            Planning.ReminderTimes(new(2026, 10, 26, 1, 30, 0, TimeSpan.Zero), new(0, 0, 0, [1])).Single()
         );
 
     [Fact]
-    public void the_plan_moves_with_the_deadline()
+    public void the_reminders_move_with_the_deadline()
     {
-        var moved = Begun.After(
-            Begun.ChangeAndResumeSignOff(
-                Editor(Kbt),
-                null,
-                new(null, null, null, new(Deadline.AddDays(14), null), null, null, null),
-                Noon,
-                NothingMissing
-            )
-        );
-        Assert.Equal(
-            (Begun.EnforcedTimeLimits.DraftFreeze.AddDays(14), Begun.EnforcedTimeLimits.SignOffStop.AddDays(14)),
-            (moved.EnforcedTimeLimits.DraftFreeze, moved.EnforcedTimeLimits.SignOffStop)
-        );
-        Assert.Equal(moved.EnforcedTimeLimits.DraftFreeze, moved.NextDueAt);
+        var later = ConsultationChange.None with { Deadline = new(Deadline.AddDays(14), null) };
+
+        var moved = Signing.After(Signing.Change(Editor(Kbt), basedOn: null, later, Noon, NothingMissing));
+
+        Assert.Equal((Deadline.AddDays(-7), Deadline.AddDays(7)), (Signing.NextDueAt, moved.NextDueAt));
     }
 
-    [Theory]
-    [InlineData(10, 21, 3)]
-    [InlineData(21, 3, 10)]
-    public void a_plan_with_steps_out_of_order_is_refused(int freeze, int comments, int signOff) =>
-        Assert.Equal(
-            "consultation.plan_out_of_order",
-            OutcomeCode(
-                Consultation.None.Register(
-                    Editor(Kbt),
-                    Found with
-                    {
-                        Rule = new(freeze, comments, signOff, []),
-                    },
-                    NothingMissing,
-                    Noon
-                )
-            )
+    [Theory, InlineData(21, 10, 3), InlineData(1, 0, 0), InlineData(0, 1, 0), InlineData(0, 0, 1)]
+    public void a_plan_with_stops_is_refused(int freeze, int comments, int signOff)
+    {
+        PlanRule rule = new(freeze, comments, signOff, []);
+
+        var registered = Consultation.None.Register(Editor(Kbt), Found with { Rule = rule }, NothingMissing, Noon);
+        var changed = Begun.Change(
+            Editor(Kbt),
+            basedOn: null,
+            ConsultationChange.None with
+            {
+                Rule = rule,
+            },
+            Noon,
+            NothingMissing
         );
+
+        Assert.All([registered, changed], it => Assert.Equal("response.no_timetable", OutcomeCode(it)));
+    }
 }
 
 public class WhatTheClockDoes
 {
-    [Fact]
-    public void the_draft_is_frozen_at_the_planned_time()
-    {
-        Assert.Equal("so", OutcomeCode(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze.AddMicroseconds(-1))));
-        Assert.Equal(
-            ResponseState.Frozen,
-            Begun.After(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze)).Response.State
-        );
-    }
-
-    [Fact]
-    public void a_draft_reopened_after_the_planned_freeze_is_not_frozen_again()
-    {
-        var later = Begun.EnforcedTimeLimits.DraftFreeze.AddDays(1);
-        var frozen = Begun.After(Begun.ApplyDueSteps(later));
-        var reopened = frozen.After(it =>
-            it.Reopen(WorkContext(Editor(Kbt), frozen.EnforcedTimeLimits, later), "Nytt forslag", "hash")
-        );
-        Assert.Equal("so", OutcomeCode(reopened.ApplyDueSteps(later.AddDays(1))));
-        Assert.Equal(ResponseState.Drafting, reopened.Response.State);
-    }
-
-    [Fact]
-    public void verdicts_are_accepted_at_the_sign_off_stop_and_refused_after()
-    {
-        var stop = Signing.EnforcedTimeLimits.SignOffStop;
-        Assert.Equal("yes", OutcomeCode(Signing.Judge(Signing.VerdictOf(Varres), now: stop)));
-        Assert.Equal(
-            "response.sign_off_over",
-            OutcomeCode(Signing.Judge(Signing.VerdictOf(Varres), now: stop.AddMicroseconds(1)))
-        );
-        Assert.DoesNotContain(Signing.ApplyDueSteps(stop).Events, it => it is SignOffEnded);
-        Assert.Contains(Signing.ApplyDueSteps(stop.AddMicroseconds(1)).Events, it => it is SignOffEnded);
-    }
-
     [Fact]
     public void each_reminder_goes_once_and_only_to_parties_that_have_not_answered()
     {
@@ -124,9 +78,7 @@ public class WhatTheClockDoes
     public void reminders_due_before_signing_are_skipped_and_missed_reminders_are_sent_as_one()
     {
         var reminders = Planning.ReminderTimes(Deadline, PlanRule.Usual);
-        var late = Begun
-            .Frozen()
-            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Begun.EnforcedTimeLimits, reminders[0].AddHours(1))));
+        var late = Begun.After(it => it.BeginSigning(WorkContext(Editor(Kbt), reminders[0].AddHours(1))));
         Assert.Equal("so", OutcomeCode(late.ApplyDueSteps(reminders[0].AddHours(2))));
         var missed = Assert.IsType<CentresReminded>(
             Assert.Single(Signing.ApplyDueSteps(reminders[2].AddHours(1)).Events)
@@ -139,7 +91,7 @@ public class WhatTheClockDoes
     {
         var closed = Opened.After(Opened.ApplyDueSteps(Deadline.AddDays(1)));
         var moved = closed.After(
-            closed.ChangeAndResumeSignOff(
+            closed.Change(
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(Deadline.AddDays(30), null), null, null, null),
@@ -152,7 +104,7 @@ public class WhatTheClockDoes
         Assert.Equal(
             "consultation.is_closed",
             OutcomeCode(
-                byHand.ChangeAndResumeSignOff(
+                byHand.Change(
                     Editor(Kbt),
                     null,
                     new(null, null, null, new(Deadline.AddDays(30), null), null, null, null),
@@ -161,25 +113,6 @@ public class WhatTheClockDoes
                 )
             )
         );
-    }
-
-    [Fact]
-    public void a_reopened_draft_is_abandoned_when_the_sign_off_stop_moves_into_the_past()
-    {
-        var later = Noon.AddDays(50);
-        var reopened = Signing.After(it =>
-            it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits, later), "Nytt", "hash")
-        );
-        var moved = reopened.After(
-            reopened.ChangeAndResumeSignOff(
-                Editor(Kbt),
-                null,
-                new(null, null, null, new(later.AddDays(1), null), null, null, PlanRule.Usual),
-                later,
-                NothingMissing
-            )
-        );
-        Assert.Equal(ResponseState.Abandoned, moved.After(moved.ApplyDueSteps(later)).Response.State);
     }
 
     [Fact]
@@ -194,7 +127,7 @@ public class WhatTheClockDoes
             (brought.After(brought.ApplyDueSteps(Deadline.AddYears(2))).State, brought.NextDueAt)
         );
         var moved = brought.After(
-            brought.ChangeAndResumeSignOff(
+            brought.Change(
                 by,
                 null,
                 new(null, null, null, new(Deadline.AddYears(3), null), null, null, null),
@@ -213,10 +146,6 @@ public class WhatTheClockDoes
             "consultation.deadline_passed",
             OutcomeCode(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Deadline.AddDays(1)))
         );
-        Assert.Equal(
-            "response.sign_off_over",
-            OutcomeCode(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Deadline))
-        );
         var brought = Opened.After(it =>
             it.Begin(NetworkBackend.Callers.Caller.System, Opened, response, NothingMissing, [], Deadline.AddDays(1))
         );
@@ -228,11 +157,10 @@ public class WhatTheClockDoes
     {
         var reopened = Signing
             .Signed(Varres, Bikuben)
-            .After(it => it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tall", "hash"));
+            .After(it => it.Reopen(WorkContext(Editor(Kbt)), "Feil tall", "hash"));
         var again = reopened
             .After(reopened.Write(Kbt, 2, "Vi har store innvendinger."))
-            .Frozen()
-            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits)));
+            .After(it => it.BeginSigning(WorkContext(Editor(Kbt))));
         var reminder = Planning.ReminderTimes(again.Deadline, again.Rule)[0];
         Assert.Equal(
             [Kbt, Varres, Bikuben],
@@ -248,19 +176,12 @@ public class WhatTheClockDoes
     }
 
     [Fact]
-    public void catching_up_at_once_gives_the_same_state_as_running_each_due_step()
+    public void no_date_locks_or_abandons_a_text()
     {
-        var late = Begun.After(Begun.ApplyDueSteps(Deadline.AddDays(1)));
-        var step = Begun;
-        while (step.NextDueAt is { } next && next <= Deadline.AddDays(1))
-        {
-            step = step.After(step.ApplyDueSteps(next));
-        }
+        var late = Deadline.AddYears(1);
 
-        Assert.Equal((ConsultationState.Closed, ResponseState.Abandoned), (late.State, late.Response.State));
-        Assert.Equal(
-            (step.State, step.Response.State, step.Response.SignOff),
-            (late.State, late.Response.State, late.Response.SignOff)
+        Assert.All([Begun, Signing], it =>
+            Assert.Equal(it.Response.State, it.After(it.ApplyDueSteps(late)).Response.State)
         );
     }
 }

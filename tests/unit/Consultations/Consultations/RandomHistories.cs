@@ -13,14 +13,14 @@ public class RandomHistories
     private const int Steps = 320;
     private static readonly int stories = Trials.Size(60, 100, 300);
 
-    [Theory, InlineData(false), InlineData(true)]
+    [Fact]
     [Trait("Size", "rest")]
-    public void random_commands_never_leave_a_signature_on_unread_text_or_lose_an_edit(bool leadFinishes)
+    public void random_commands_never_leave_a_signature_on_unread_text_or_lose_an_edit()
     {
         var done = new Dictionary<string, int>();
         for (var seed = 0; seed < stories; seed++)
         {
-            Story story = new(seed, leadFinishes);
+            Story story = new(seed);
             for (var i = 0; i < Steps; i++)
             {
                 var what = story.Step();
@@ -38,7 +38,6 @@ public class RandomHistories
                 "write yes",
                 "write precondition.failed",
                 "write response.not_drafting",
-                "freeze yes",
                 "sign yes",
                 "judge yes",
                 "judge verdict.text_changed",
@@ -56,14 +55,14 @@ public class RandomHistories
             },
             it => Assert.True(done.GetValueOrDefault(it) > stories / 10, $"{it}: {done.GetValueOrDefault(it)}")
         );
-        Assert.Contains("submit response.findings_open", done.Keys);
+        Assert.Contains("sign response.findings_open", done.Keys);
         Assert.All(["discard yes", "send yes"], it => Assert.True(done.GetValueOrDefault(it) > stories / 20, it));
         Assert.Contains("judge response.file_fixed", done.Keys);
-        Assert.Equal(leadFinishes, done.GetValueOrDefault("correct yes") > stories);
-        Assert.Equal(leadFinishes, done.ContainsKey("correct response.findings_open"));
+        Assert.True(done.GetValueOrDefault("correct yes") > stories);
+        Assert.Contains("correct response.findings_open", done.Keys);
     }
 
-    private sealed class Story(int seed, bool leadFinishes)
+    private sealed class Story(int seed)
     {
         private const string Called = "Ring 22 33 44 55.";
         private static readonly string[] texts =
@@ -93,8 +92,7 @@ public class RandomHistories
                 seed % 3 + 1,
                 seed % 2 == 0 ? [] : [Varres],
                 seed % 5 == 0 ? IfMissed.SubmitForSigners : IfMissed.DoNotSubmit
-            ),
-            leadFinishes: leadFinishes
+            )
         );
         private DateTimeOffset _now = Noon;
 
@@ -118,11 +116,11 @@ public class RandomHistories
             _random.Next(25) switch
             {
                 < 5 => Write(),
-                5 => Take("freeze", Response.FreezeDraft(WorkContext(Editor(_lead), notOpen: ClosedRefusal))),
-                6 or 7 => Take(
+                5 or 6 or 7 => Take(
                     "sign",
-                    Response.BeginSigning(
-                        WorkContext(Editor(_lead), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal)
+                    Response.ConfirmFindingsAndBeginSigning(
+                        WorkContext(Editor(_lead), _now, ClosedRefusal),
+                        new(Confirmed: [])
                     )
                 ),
                 8 or 9 or 10 => Judge(),
@@ -135,7 +133,7 @@ public class RandomHistories
                 23 when _random.Next(2) == 0 => Rename(),
                 _ => Take(
                     "move",
-                    _it.ChangeAndResumeSignOff(
+                    _it.Change(
                         Editor(_lead),
                         null,
                         new(null, null, null, new(_now.AddDays(_random.Next(5, 90)), null), null, null, null),
@@ -211,13 +209,10 @@ public class RandomHistories
                 && !quorum
                 && !(Response.IsForSignersOnly && signers.Count > 0)
                     ? "it rests on a signature that has left"
-                : Response.State == ResponseState.Ready && Response.SignOff == SignOffOutcome.None && !(quorum && all)
-                    ? "it is ready, and should not be"
+                : Response.State == ResponseState.Ready && !(quorum && all) ? "it is ready, and should not be"
                 : Response.State is ResponseState.Ready or ResponseState.Submitted && !looked
                     ? "nobody has looked at what was found"
                 : Response.State == ResponseState.Signing && quorum && all && looked ? "it should be ready"
-                : Response.State == ResponseState.Ready && Response.SignOff == SignOffOutcome.SignersOnly && quorum
-                    ? "it is for the signers only, and enough have signed"
                 : null;
         }
 
@@ -228,8 +223,7 @@ public class RandomHistories
                 .All(i => said.Except.Contains(i + 1) || (i < said.Read.Length && said.Read[i] == _written[i][^1]));
 
         private bool IsCurrentNo(Verdict verdict, string[] read) =>
-            verdict is not (Verdict.Sign or Verdict.SignExcept)
-            && (!leadFinishes || read.SequenceEqual(_written.Select(it => it[^1])));
+            verdict is not (Verdict.Sign or Verdict.SignExcept) && read.SequenceEqual(_written.Select(it => it[^1]));
 
         private string Write()
         {
@@ -238,7 +232,7 @@ public class RandomHistories
             var number = isNew ? _written.Count + 1 : _random.Next(_written.Count) + 1;
             var text = texts[_random.Next(texts.Length)];
             var basedOn = isNew ? 0 : _written[number - 1].Count - (_random.Next(4) == 0 ? 1 : 0);
-            var what = Response.IsSigningWhileEditable && by == _lead ? "correct" : "write";
+            var what = Response.AcceptsVerdicts && by == _lead ? "correct" : "write";
             return Take(
                 what,
                 Response.WriteSection(
@@ -264,7 +258,7 @@ public class RandomHistories
             var centre = _parties[_random.Next(_parties.Count)];
             var read = _written.Select(it => _random.Next(10) == 0 ? it[_random.Next(it.Count)] : it[^1]).ToArray();
             var verdict = _random.Next(2) == 0 ? Verdict.Sign : (Verdict)_random.Next(1, 6); // or few stories reach a quorum
-            var isReservation = leadFinishes && verdict == Verdict.SignExcept;
+            var isReservation = verdict == Verdict.SignExcept && _random.Next(2) == 0;
             int[] except = verdict == Verdict.SignExcept && !isReservation ? [_random.Next(_written.Count) + 1] : [];
             CentreVerdict givenVerdict = new(
                 centre,
@@ -277,7 +271,7 @@ public class RandomHistories
             return Take(
                 "judge",
                 Response.GiveVerdict(
-                    WorkContext(Leader(centre), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal),
+                    WorkContext(Leader(centre), _now, notOpen: ClosedRefusal),
                     givenVerdict,
                     verdict == Verdict.Dissent || isReservation ? "Vi er uenige." : null
                 ),
@@ -292,10 +286,7 @@ public class RandomHistories
             {
                 return Take(
                     "add",
-                    Response.AddParty(
-                        WorkContext(Editor(_lead), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal),
-                        centre
-                    ),
+                    Response.AddParty(WorkContext(Editor(_lead), _now, notOpen: ClosedRefusal), centre),
                     () => _parties.Add(centre)
                 );
             }
@@ -332,7 +323,7 @@ public class RandomHistories
             var fillsIn = change.Reference is not null && _it.Profile.Reference is "";
             return Take(
                 "rename",
-                _it.ChangeAndResumeSignOff(Editor(_lead), null, change, _now, NothingMissing),
+                _it.Change(Editor(_lead), null, change, _now, NothingMissing),
                 fillsIn ? null : _said.Clear
             );
         }

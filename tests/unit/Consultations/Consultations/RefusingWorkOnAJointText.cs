@@ -44,63 +44,31 @@ public class RefusingWorkOnAJointText
 
         AssertRefused(
             NotTheOwner,
-            Signing.ChangeAndResumeSignOff(
-                Editor(Varres),
-                99,
-                renaming with
-                {
-                    Deadline = skippedHour,
-                },
-                Noon,
-                NothingMissing
-            )
+            Signing.Change(Editor(Varres), 99, renaming with { Deadline = skippedHour }, Noon, NothingMissing)
         );
         AssertRefused(
             notATime,
-            Signing.ChangeAndResumeSignOff(
-                lead,
-                99,
-                renaming with
-                {
-                    Deadline = skippedHour,
-                    Issuer = "",
-                },
-                Noon,
-                NothingMissing
-            )
+            Signing.Change(lead, 99, renaming with { Deadline = skippedHour, Issuer = "" }, Noon, NothingMissing)
         );
+        AssertRefused(notATime, Signing.Change(lead, 99, renaming with { HeldAt = skippedHour }, Noon, NothingMissing));
         AssertRefused(
             notATime,
-            Signing.ChangeAndResumeSignOff(lead, 99, renaming with { HeldAt = skippedHour }, Noon, NothingMissing)
+            Signing.Change(lead, 99, renaming with { NotesDue = skippedHour }, Noon, NothingMissing)
         );
-        AssertRefused(
-            notATime,
-            Signing.ChangeAndResumeSignOff(lead, 99, renaming with { NotesDue = skippedHour }, Noon, NothingMissing)
-        );
-        AssertRefused(
-            NoIssuer,
-            Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Issuer = "" }, Noon, NothingMissing)
-        );
+        AssertRefused(NoIssuer, Signing.Change(lead, 99, renaming with { Issuer = "" }, Noon, NothingMissing));
         AssertRefused(
             DeadlinePast,
-            Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Deadline = new(Noon, null) }, Noon, NothingMissing)
+            Signing.Change(lead, 99, renaming with { Deadline = new(Noon, null) }, Noon, NothingMissing)
         );
         AssertRefused(
             StaleRevision(Signing.Revision),
-            Signing.ChangeAndResumeSignOff(lead, 99, ConsultationChange.None, Noon, NothingMissing)
+            Signing.Change(lead, 99, ConsultationChange.None, Noon, NothingMissing)
         );
-        AssertRefused(IsClosed, closedByHand.ChangeAndResumeSignOff(lead, null, renaming, Noon, NothingMissing));
-        AssertRefused(
-            IsSubmitted,
-            closedByHand.ChangeAndResumeSignOff(Caller.System, null, renaming, Noon, NothingMissing)
-        );
-        AssertRefused(
-            BeingSigned,
-            ready.After(ready.ApplyDueSteps(late)).ChangeAndResumeSignOff(lead, null, renaming, late, NothingMissing)
-        );
+        AssertRefused(IsClosed, closedByHand.Change(lead, null, renaming, Noon, NothingMissing));
+        AssertRefused(IsSubmitted, closedByHand.Change(Caller.System, null, renaming, Noon, NothingMissing));
         AssertRefused(
             IsClosed,
-            Opened.After(Opened.ApplyDueSteps(late)).ChangeAndResumeSignOff(lead, null, renaming, late, NothingMissing)
+            Opened.After(Opened.ApplyDueSteps(late)).Change(lead, null, renaming, late, NothingMissing)
         );
     }
 
@@ -112,9 +80,14 @@ public class RefusingWorkOnAJointText
         var tooMany = Enumerable.Repeat(Section(1, "Ja."), JointResponse.MaxSections + 1).ToImmutableArray();
 
         AssertRefused(ResponseExists, Begun.Response.Begin(lead, Begun, german, NothingMissing, [], Noon));
-        AssertRefused(SignOffOver, Opened.Response.Begin(lead, Opened, german, NothingMissing, [], Deadline));
+        AssertRefused(
+            DeadlinePassed,
+            Opened.Response.Begin(lead, Opened, german, NothingMissing, [], Deadline.AddDays(1))
+        );
         AssertRefused(NotCentres("varres"), Opened.Response.Begin(lead, Opened, german, new([Varres]), [], Noon));
         AssertRefused(UnknownLanguage, Start(german, tooMany));
+        AssertRefused(NoTimetable, Start(valid with { LeadFinishes = false }, tooMany));
+        AssertRefused(VerdictsCannotBeHidden, Start(valid with { HidesVerdicts = true }, tooMany));
         AssertRefused(QuorumOutOfReach, Start(german with { Language = "nn" }, tooMany));
         AssertRefused(ContributorNotThere, Start(valid, tooMany.Add(Section(1, "Ja.", Sagatun))));
         AssertRefused(TooManySections, Start(valid, tooMany));
@@ -161,17 +134,12 @@ public class RefusingWorkOnAJointText
         AssertRefused(IsClosed, WhileClosed(Leader(Varres), givenVerdict));
         AssertRefused(IsSubmitted, submitted.Judge(givenVerdict, now: Deadline));
         AssertRefused(NotSigning, Begun.Judge(givenVerdict, now: Deadline));
-        AssertRefused(SignOffOver, Signing.Judge(givenVerdict, "Ord", Deadline));
         AssertRefused(WordsOfNothing, Signing.Judge(givenVerdict with { Read = [] }, "Ord"));
         AssertRefused(SectionHashesMissing("1, 2"), Signing.Judge(givenVerdict with { Read = [] }));
         AssertRefused(TooManyFindings, Signing.Judge(givenVerdict));
 
         static Decision<ConsultationEvent> WhileClosed(Caller by, CentreVerdict verdict) =>
-            submitted.Response.GiveVerdict(
-                WorkContext(by, submitted.EnforcedTimeLimits, notOpen: IsClosed),
-                verdict,
-                text: null
-            );
+            submitted.Response.GiveVerdict(WorkContext(by, notOpen: IsClosed), verdict, text: null);
     }
 
     [Fact]
@@ -182,21 +150,19 @@ public class RefusingWorkOnAJointText
         Assert.Equal(IsClosed, amended.CheckCanDecideAmendment(WorkContext(lead, notOpen: IsClosed), 3));
         Assert.Equal(NoAmendment, amended.CheckCanDecideAmendment(WorkContext(lead), 0));
         Assert.Equal(AmendmentDecided, amended.CheckCanDecideAmendment(WorkContext(lead), 1));
-        Assert.Equal(NotDiscussed, amended.CheckCanDecideAmendment(WorkContext(lead), 2));
         Assert.Equal(
-            NotTheLead,
-            (amended with { LeadFinishes = true }).CheckCanDecideAmendment(WorkContext(Editor(Varres)), 2)
+            NotDiscussed,
+            (amended with { State = ResponseState.Abandoned }).CheckCanDecideAmendment(WorkContext(lead), 2)
         );
+        Assert.Equal(NotTheLead, amended.CheckCanDecideAmendment(WorkContext(Editor(Varres)), 2));
         AssertRefused(IsClosed, submitted.With(new ConsultationClosed(AtDeadline: false)).ResolveThread(lead, 1));
         AssertRefused(NotUnderWay, submitted.ResolveThread(lead, 1));
         AssertRefused(NoThread, Begun.ResolveThread(lead, 0));
-        var afterCommentStop = Begun.EnforcedTimeLimits.CommentStop.AddHours(1);
-        AssertRefused(NotDiscussed, Comment(Signing, afterCommentStop));
-        AssertRefused(CommentsOver, Comment(Begun, afterCommentStop));
-        AssertRefused(NoSection, Comment(Begun, Noon));
+        AssertRefused(NotDiscussed, Comment(submitted));
+        AssertRefused(NoSection, Comment(Begun));
 
-        static Decision<ConsultationEvent> Comment(Consultation jointText, DateTimeOffset now) =>
-            jointText.Comment(lead, new(Section: 9, Thread: null, "Ord"), now);
+        static Decision<ConsultationEvent> Comment(Consultation jointText) =>
+            jointText.Comment(lead, new(Section: 9, Thread: null, "Ord"));
     }
 
     [Fact]

@@ -11,40 +11,22 @@ public class SigningAResponse
         var verdict = Signing.VerdictOf(Varres);
         Assert.Equal(
             "role.leader_required",
-            OutcomeCode(
-                Signing.Response.GiveVerdict(WorkContext(Editor(Varres), Signing.EnforcedTimeLimits), verdict, null)
-            )
+            OutcomeCode(Signing.Response.GiveVerdict(WorkContext(Editor(Varres)), verdict, null))
         );
         Assert.Equal(
             "verdict.not_your_centre",
-            OutcomeCode(
-                Signing.Response.GiveVerdict(WorkContext(Leader(Kbt), Signing.EnforcedTimeLimits), verdict, null)
-            )
+            OutcomeCode(Signing.Response.GiveVerdict(WorkContext(Leader(Kbt)), verdict, null))
         );
         Assert.Equal(
             "response.not_found",
             OutcomeCode(
-                Signing.Response.GiveVerdict(
-                    WorkContext(Leader(Sagatun), Signing.EnforcedTimeLimits),
-                    verdict with
-                    {
-                        Centre = Sagatun,
-                    },
-                    null
-                )
+                Signing.Response.GiveVerdict(WorkContext(Leader(Sagatun)), verdict with { Centre = Sagatun }, null)
             )
         );
         Assert.Equal(
             "verdict.not_taking_part",
             OutcomeCode(
-                Signing.Response.GiveVerdict(
-                    WorkContext(Caller.System, Signing.EnforcedTimeLimits),
-                    verdict with
-                    {
-                        Centre = Sagatun,
-                    },
-                    null
-                )
+                Signing.Response.GiveVerdict(WorkContext(Caller.System), verdict with { Centre = Sagatun }, null)
             )
         );
         Assert.Equal("yes", OutcomeCode(Signing.Judge(verdict)));
@@ -95,9 +77,7 @@ public class SigningAResponse
     public void a_signature_lapses_only_on_the_section_that_changed()
     {
         var signed = Signing.Signed(Varres).After(Signing.Judge(Signing.VerdictOf(Bikuben, Verdict.SignExcept, 2)));
-        var reopened = signed.After(it =>
-            it.Reopen(WorkContext(Editor(Kbt), signed.EnforcedTimeLimits), "Feil tall", "hash")
-        );
+        var reopened = signed.After(it => it.Reopen(WorkContext(Editor(Kbt)), "Feil tall", "hash"));
         Assert.All(reopened.Response.Verdicts, it => Assert.Empty(it.LapsedSections(reopened.Response.Sections)));
         var changed = reopened.After(reopened.Write(Kbt, 2, "Vi har store innvendinger."));
         Assert.Equal(
@@ -138,30 +118,9 @@ public class SigningAResponse
     }
 
     [Fact]
-    public void even_the_operator_cannot_give_a_verdict_after_the_sign_off()
-    {
-        var over = Signing
-            .Signed(Kbt, Varres)
-            .After(Signing.Signed(Kbt, Varres).ApplyDueSteps(Signing.EnforcedTimeLimits.SignOffStop.AddDays(1)));
-        Assert.Equal(ResponseState.Ready, over.Response.State);
-        Assert.Equal(
-            "response.sign_off_over",
-            OutcomeCode(
-                over.Response.GiveVerdict(
-                    WorkContext(Caller.System, over.EnforcedTimeLimits),
-                    over.VerdictOf(Varres, Verdict.NoComment),
-                    null
-                )
-            )
-        );
-    }
-
-    [Fact]
     public void a_signature_lapses_on_a_section_with_a_new_title()
     {
-        var reopened = Signing
-            .Signed(Varres)
-            .After(it => it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tittel", "hash"));
+        var reopened = Signing.Signed(Varres).After(it => it.Reopen(WorkContext(Editor(Kbt)), "Feil tittel", "hash"));
         var (renamed, _, _) = ResponseTexts.PrepareSection(
             2,
             new("Helt andre innvendinger", "Vi har innvendinger.", null)
@@ -173,9 +132,7 @@ public class SigningAResponse
     [Fact]
     public void a_lapsed_signature_is_valid_again_when_the_text_is_reverted()
     {
-        var reopened = Signing
-            .Signed(Varres)
-            .After(it => it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tall", "hash"));
+        var reopened = Signing.Signed(Varres).After(it => it.Reopen(WorkContext(Editor(Kbt)), "Feil tall", "hash"));
         var changed = reopened.After(reopened.Write(Kbt, 2, "Noe annet."));
         Assert.NotEmpty(changed.Response.Verdicts[0].LapsedSections(changed.Response.Sections));
         var back = changed.After(changed.Write(Kbt, 2, "Vi har innvendinger."));
@@ -186,9 +143,7 @@ public class SigningAResponse
     [Fact]
     public void a_signature_does_not_cover_a_section_added_later()
     {
-        var reopened = Signing
-            .Signed(Varres)
-            .After(it => it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), "Mer å si", "hash"));
+        var reopened = Signing.Signed(Varres).After(it => it.Reopen(WorkContext(Editor(Kbt)), "Mer å si", "hash"));
         var longer = reopened.After(it => it.WriteSection(WorkContext(Editor(Kbt)), 0, Section(3, "Og en ting til.")));
         Assert.Equal([3], longer.Response.Verdicts[0].LapsedSections(longer.Response.Sections).AsEnumerable());
     }
@@ -222,42 +177,12 @@ public class TheQuorum
         );
     }
 
-    [Theory]
-    [InlineData(IfMissed.DoNotSubmit, new[] { "kbt", "varres" }, nameof(SignOffOutcome.Met), ResponseState.Ready)]
-    [InlineData(IfMissed.DoNotSubmit, new[] { "kbt" }, nameof(SignOffOutcome.NotSubmitted), ResponseState.Abandoned)]
-    [InlineData(IfMissed.SubmitForSigners, new[] { "kbt" }, nameof(SignOffOutcome.SignersOnly), ResponseState.Ready)]
-    [InlineData(IfMissed.SubmitForSigners, new string[0], nameof(SignOffOutcome.NotSubmitted), ResponseState.Abandoned)]
-    public void the_quorum_rule_decides_the_outcome_at_the_sign_off_stop(
-        IfMissed ifMissed,
-        string[] signers,
-        string outcome,
-        ResponseState state
-    )
-    {
-        var begun = Begin(TwoOfThree with { IfMissed = ifMissed })
-            .Frozen()
-            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Begun.EnforcedTimeLimits)));
-        var signed = begun.Signed([.. signers.Select(it => new NetworkBackend.Members.OrganisationId(it))]);
-        var over = signed.After(signed.ApplyDueSteps(signed.EnforcedTimeLimits.SignOffStop.AddDays(1)));
-        Assert.Equal((outcome, state), (over.Response.SignOff.ToString(), over.Response.State));
-    }
-
     [Fact]
     public void the_quorum_is_missed_without_a_required_signer()
     {
-        var must = Begin(new(1, [Varres], IfMissed.DoNotSubmit))
-            .Frozen()
-            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Begun.EnforcedTimeLimits)));
-        var without = must.Signed(Kbt, Bikuben);
-        Assert.Equal(
-            ResponseState.Abandoned,
-            without.After(without.ApplyDueSteps(without.EnforcedTimeLimits.SignOffStop.AddDays(1))).Response.State
-        );
-        var with = must.Signed(Varres);
-        Assert.Equal(
-            ResponseState.Ready,
-            with.After(with.ApplyDueSteps(with.EnforcedTimeLimits.SignOffStop.AddDays(1))).Response.State
-        );
+        var must = Begin(new(1, [Varres], IfMissed.DoNotSubmit)).After(it => it.BeginSigning(WorkContext(Editor(Kbt))));
+        Assert.Equal("response.not_ready", OutcomeCode(must.Signed(Kbt, Bikuben).Submit()));
+        Assert.Equal("yes", OutcomeCode(must.Signed(Varres).Submit()));
     }
 
     [Theory]

@@ -9,16 +9,16 @@ public class SubmittingAResponse
     private static readonly Consultation submitted = ready.After(ready.Submit());
 
     [Fact]
-    public void a_response_can_be_submitted_only_when_ready()
+    public void a_response_can_be_submitted_only_with_its_quorum()
     {
         Assert.Equal("response.not_ready", OutcomeCode(Begun.Submit()));
-        Assert.Equal("response.not_ready", OutcomeCode(Signing.Signed(Kbt, Varres).Submit()));
+        Assert.Equal("response.not_ready", OutcomeCode(Signing.Signed(Kbt).Submit()));
         Assert.Equal("yes", OutcomeCode(ready.Submit()));
         Assert.Equal(ResponseState.Submitted, submitted.Response.State);
     }
 
     [Fact]
-    public void only_the_lead_can_submit_and_only_until_the_deadline()
+    public void only_the_lead_can_submit_also_after_the_deadline()
     {
         Assert.Equal(
             "response.not_lead",
@@ -32,8 +32,7 @@ public class SubmittingAResponse
             "role.editor_required",
             OutcomeCode(ready.Submit(Reader(Kbt), Sent, ready, ready.BuildSubmission(), Noon))
         );
-        Assert.Equal("yes", OutcomeCode(ready.Submit(Deadline)));
-        Assert.Equal("consultation.deadline_passed", OutcomeCode(ready.Submit(Deadline.AddTicks(10))));
+        Assert.Equal("yes", OutcomeCode(ready.Submit(Deadline.AddTicks(10))));
     }
 
     [Fact]
@@ -42,9 +41,7 @@ public class SubmittingAResponse
         Assert.Equal("response.is_submitted", OutcomeCode(submitted.Submit()));
         Assert.Equal(
             "response.is_submitted",
-            OutcomeCode(
-                submitted.Response.Reopen(WorkContext(Editor(Kbt), submitted.EnforcedTimeLimits), "Nytt", "hash")
-            )
+            OutcomeCode(submitted.Response.Reopen(WorkContext(Editor(Kbt)), "Nytt", "hash"))
         );
         Assert.Equal(
             "response.is_submitted",
@@ -55,7 +52,7 @@ public class SubmittingAResponse
         Assert.Equal(
             "response.is_submitted",
             OutcomeCode(
-                submitted.ChangeAndResumeSignOff(
+                submitted.Change(
                     Editor(Kbt),
                     null,
                     new("Ny tittel", null, null, null, null, null, null),
@@ -70,20 +67,8 @@ public class SubmittingAResponse
     [Fact]
     public void submitting_is_refused_if_the_consultation_changed_after_the_file_was_made()
     {
-        Assert.Equal(
-            "consultation.being_signed",
-            OutcomeCode(
-                ready.ChangeAndResumeSignOff(
-                    Editor(Kbt),
-                    null,
-                    new("Ny tittel", null, null, null, null, null, null),
-                    Noon,
-                    NothingMissing
-                )
-            )
-        );
         var other = ready.After(
-            ready.ChangeAndResumeSignOff(
+            ready.Change(
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(Deadline.AddDays(1), null), null, null, null),
@@ -206,23 +191,5 @@ public class SubmittingAResponse
             "precondition.failed",
             OutcomeCode(told.Response.RecordOutcome(Editor(Kbt), submitted.Revision, told.Revision, []))
         );
-    }
-
-    [Fact]
-    public void dissenters_are_named_unless_the_response_is_submitted_for_the_signers_only()
-    {
-        var all = Signing
-            .Signed(Kbt)
-            .After(Signing.Signed(Kbt).Judge(Signing.VerdictOf(Bikuben, Verdict.Dissent), "Vi er uenige."));
-        Assert.Equal([Kbt, Bikuben], all.Response.Named.Select(it => it.Centre));
-
-        var begun = Begin(new(2, [], IfMissed.SubmitForSigners));
-        var signing = begun.Frozen().After(it => it.BeginSigning(WorkContext(Editor(Kbt), begun.EnforcedTimeLimits)));
-        var dissented = signing
-            .Signed(Varres)
-            .After(signing.Signed(Varres).Judge(signing.VerdictOf(Bikuben, Verdict.Dissent), "Vi er uenige."));
-        var over = dissented.After(dissented.ApplyDueSteps(dissented.EnforcedTimeLimits.SignOffStop.AddDays(1)));
-        Assert.True(over.Response.IsForSignersOnly);
-        Assert.Equal([Varres], over.Response.Named.Select(it => it.Centre));
     }
 }

@@ -11,7 +11,6 @@ public partial class TellingTheCentres
     private const string All = "kbt varres bikuben";
     private const string Called = "Ring 22 33 44 55.";
     private static readonly DateTimeOffset reminder = Planning.ReminderTimes(Deadline, PlanRule.Usual)[0];
-    private static readonly DateTimeOffset stopped = Signing.EnforcedTimeLimits.SignOffStop.AddDays(1);
 
     /// <summary>kbt signs all, varres all but the second section, bikuben says no; then it is written on.</summary>
     private static readonly Consultation reopened = Reopened(
@@ -19,14 +18,14 @@ public partial class TellingTheCentres
             .Signed(Kbt)
             .After(response =>
                 response.GiveVerdict(
-                    WorkContext(Leader(Varres), Signing.EnforcedTimeLimits),
+                    WorkContext(Leader(Varres)),
                     Signing.VerdictOf(Varres, Verdict.SignExcept, 2),
                     "Ikke den andre."
                 )
             )
             .After(response =>
                 response.GiveVerdict(
-                    WorkContext(Leader(Bikuben), Signing.EnforcedTimeLimits),
+                    WorkContext(Leader(Bikuben)),
                     Signing.VerdictOf(Bikuben, Verdict.Dissent),
                     "Vi er uenige."
                 )
@@ -51,37 +50,21 @@ public partial class TellingTheCentres
         new("writes it down", Consultation.None, it => it.Register(Editor(Kbt), Found, NothingMissing, Noon), ""),
         new("moves the deadline before anybody answers", Opened, it => Change(it, new(Deadline.AddDays(1))), ""),
         new("moves the deadline", Begun, it => Change(it, new(Deadline.AddDays(1))), $"consultation.plan_moved: {All}"),
-        new(
-            "moves the plan",
-            Begun,
-            it => Change(it, new(Rule: new(22, 10, 3, [7, 2, 1]))),
-            $"consultation.plan_moved: {All}"
-        ),
-        new("reminds at other times", Begun, it => Change(it, new(Rule: new(21, 10, 3, [5]))), ""),
+        new("reminds at other times", Begun, it => Change(it, new(Rule: new(0, 0, 0, [5]))), ""),
         new("puts the title right", Begun, it => Change(it, new(Title: "NOU 2026: 2")), ""),
         new("begins", Opened, Begin, $"response.begun: {All}"),
         new("comments", Begun, it => it.Comment(Editor(Varres), new(Section: 1, Thread: null, "Er vi enige?")), ""),
         new(
             "proposes",
             Begun,
-            it =>
-                it.Response.ProposeAmendment(
-                    WorkContext(Editor(Varres), it.EnforcedTimeLimits),
-                    new(0, 1, 1, 0, 2, "stored")
-                ),
+            it => it.Response.ProposeAmendment(WorkContext(Editor(Varres)), new(0, 1, 1, 0, 2, "stored")),
             ""
         ),
-        new("freezes", Begun, it => it.Response.FreezeDraft(WorkContext(Editor(Kbt))), $"response.frozen: {All}"),
-        new(
-            "freezes as planned",
-            Begun,
-            it => it.ApplyDueSteps(it.EnforcedTimeLimits.DraftFreeze),
-            $"response.frozen: {All}"
-        ),
-        new("begins the signing", Begun.Frozen(), BeginSigning, $"response.signing: {All}"),
+        new("froze in an earlier release", Begun, _ => new ResponseFrozen(true), $"response.frozen: {All}"),
+        new("begins the signing", Begun, BeginSigning, $"response.signing: {All}"),
         new(
             "begins the signing of what all signed before",
-            Reopened(heldUp).Frozen(),
+            Reopened(heldUp),
             BeginSigning,
             $"response.signing: {All}; response.findings_open: kbt bikuben"
         ),
@@ -128,27 +111,9 @@ public partial class TellingTheCentres
             $"response.not_ready: {All}"
         ),
         new(
-            "stops with enough",
-            Signing.Signed(Kbt, Varres),
-            it => it.ApplyDueSteps(stopped),
-            $"response.reminder: bikuben; response.ready: {All}"
-        ),
-        new(
-            "stops with enough for what nobody has looked at",
-            found,
-            it => it.ApplyDueSteps(stopped),
-            "response.reminder: bikuben; response.findings_open: kbt bikuben"
-        ),
-        new(
-            "stops with too few",
-            Signing.After(Signing.ApplyDueSteps(reminder.AddDays(6))),
-            it => it.ApplyDueSteps(stopped),
-            $"response.abandoned: {All}"
-        ),
-        new(
             "adds a party",
             Begun,
-            it => it.Response.AddParty(WorkContext(Editor(Kbt), it.EnforcedTimeLimits), Sagatun),
+            it => it.Response.AddParty(WorkContext(Editor(Kbt)), Sagatun),
             $"response.party_added: {All} sagatun"
         ),
         new("leaves", Begun, it => it.Leave(Leader(Varres), Varres), $"response.party_left: {All}"),
@@ -161,7 +126,7 @@ public partial class TellingTheCentres
         new(
             "reopens",
             Signing,
-            it => it.Response.Reopen(WorkContext(Editor(Kbt), it.EnforcedTimeLimits), "Feil tall", "hash"),
+            it => it.Response.Reopen(WorkContext(Editor(Kbt)), "Feil tall", "hash"),
             $"response.reopened: {All}"
         ),
         new("writes what nobody has signed", Begun, it => it.Write(Kbt, 1, "Nytt."), ""),
@@ -169,19 +134,19 @@ public partial class TellingTheCentres
             "writes what one excepted",
             reopened,
             it => it.Write(Kbt, 2, "Vi har store innvendinger."),
-            "response.signature_lapsed: kbt [2]"
+            "response.signature_lapsed: kbt bikuben [2]"
         ),
         new(
             "writes what two signed",
             reopened,
             it => it.Write(Kbt, 1, "Vi støtter det meste."),
-            "response.signature_lapsed: kbt varres [1]"
+            "response.signature_lapsed: kbt varres bikuben [1]"
         ),
         new(
             "writes one more",
             reopened,
             it => it.Response.WriteSection(WorkContext(Editor(Kbt)), 0, Section(3, "Og en ting til.")),
-            "response.signature_lapsed: kbt varres [3]"
+            "response.signature_lapsed: kbt varres bikuben [3]"
         ),
         new("writes again what lapsed", lapsed, it => it.Write(Kbt, 2, "Vi har få innvendinger."), ""),
         new("writes what stood there", lapsed, it => it.Write(Kbt, 2, "Vi har innvendinger."), ""),
@@ -275,14 +240,10 @@ public partial class TellingTheCentres
     }
 
     private static Consultation Sign(Consultation consultation) =>
-        consultation
-            .Frozen()
-            .After(response => response.BeginSigning(WorkContext(Editor(Kbt), consultation.EnforcedTimeLimits)));
+        consultation.After(response => response.BeginSigning(WorkContext(Editor(Kbt))));
 
     private static Consultation Reopened(Consultation consultation) =>
-        consultation.After(response =>
-            response.Reopen(WorkContext(Editor(Kbt), consultation.EnforcedTimeLimits), "Feil tall", "hash")
-        );
+        consultation.After(response => response.Reopen(WorkContext(Editor(Kbt)), "Feil tall", "hash"));
 
     private static Decision<ConsultationEvent> Begin(Consultation consultation) =>
         consultation.Response.Begin(
@@ -295,10 +256,10 @@ public partial class TellingTheCentres
         );
 
     private static Decision<ConsultationEvent> BeginSigning(Consultation consultation) =>
-        consultation.Response.BeginSigning(WorkContext(Editor(Kbt), consultation.EnforcedTimeLimits));
+        consultation.Response.BeginSigning(WorkContext(Editor(Kbt)));
 
     private static Decision<ConsultationEvent> Change(Consultation consultation, Changed to) =>
-        consultation.ChangeAndResumeSignOff(
+        consultation.Change(
             Editor(Kbt),
             null,
             new(to.Title, null, null, to.Deadline is { } deadline ? new(deadline, null) : null, null, null, to.Rule),

@@ -6,8 +6,8 @@ namespace NetworkBackend.Tests.Consultations;
 
 public class TellingTheLead
 {
-    private static readonly Consultation asked = Begin(TwoOfThree, leadFinishes: true)
-        .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Planning.UnlimitedPlan)));
+    private static readonly Consultation asked = Begin(TwoOfThree)
+        .After(it => it.BeginSigning(WorkContext(Editor(Kbt))));
 
     [Theory]
     [InlineData(Verdict.Dissent, "Nei.", TaskEventKind.Declined)]
@@ -24,14 +24,6 @@ public class TellingTheLead
         var late = answered.After(answered.ApplyDueSteps(Deadline.AddDays(1)));
 
         Assert.All([answered, late], it => Assert.Equal(kind, AnswersToLead(it).SingleOrDefault()?.Kind));
-    }
-
-    [Fact]
-    public void a_no_without_words_is_a_notice_also_under_a_plan()
-    {
-        var answered = Signing.After(Signing.Judge(Signing.VerdictOf(Varres, Verdict.Abstain)));
-
-        Assert.Equal(new TaskEvent(TaskEventKind.Declined, Varres, 1), AnswersToLead(answered).Single());
     }
 
     [Theory]
@@ -79,31 +71,10 @@ public class TellingTheLead
     }
 
     [Fact]
-    public void a_hidden_no_is_shown_when_the_missed_quorum_ends_the_work()
-    {
-        var hidden = Declined(Signing with { Response = Signing.Response with { HidesVerdicts = true } }, Varres);
-
-        var ended = hidden.After(hidden.ApplyDueSteps(Deadline.AddDays(1)));
-
-        Assert.Equal(ResponseState.Abandoned, ended.Response.State);
-        Assert.Equal(Varres, AnswersToLead(ended).Single().From);
-    }
-
-    [Fact]
     public void the_leads_own_no_and_a_no_that_became_a_yes_give_no_notice()
     {
         Assert.Empty(AnswersToLead(Declined(asked, Kbt)));
         Assert.Empty(AnswersToLead(Declined(asked, Varres).Signed(Varres)));
-    }
-
-    [Fact]
-    public void a_hidden_no_is_shown_only_when_all_have_answered()
-    {
-        var hidden = Declined(asked with { Response = asked.Response with { HidesVerdicts = true } }, Varres);
-
-        Assert.Empty(AnswersToLead(hidden));
-        Assert.Empty(hidden.Response.ChangesUnseenBy(Kbt));
-        Assert.Equal(Varres, AnswersToLead(hidden.Signed(Kbt, Bikuben)).Single().From);
     }
 
     [Fact]

@@ -8,8 +8,8 @@ public class TellingThePartiesOfTheEnd
 {
     private static readonly DateTimeOffset dayAfter = Deadline.AddDays(1);
 
-    private static readonly Consultation asked = Begin(TwoOfThree, leadFinishes: true)
-        .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Planning.UnlimitedPlan)))
+    private static readonly Consultation asked = Begin(TwoOfThree)
+        .After(it => it.BeginSigning(WorkContext(Editor(Kbt))))
         .Signed(Kbt, Varres);
 
     [Theory]
@@ -57,10 +57,6 @@ public class TellingThePartiesOfTheEnd
     }
 
     [Fact]
-    public void a_missed_quorum_notifies_the_lead_too() =>
-        Assert.Equal(WaitingTypes.GivenUp, TasksOf(Kbt, Signing.After(Signing.ApplyDueSteps(dayAfter))).Single().Type);
-
-    [Fact]
     public void reopening_replaces_the_abandonment_notice_with_a_resumed_notice()
     {
         var ended = GivenUp(asked);
@@ -76,7 +72,7 @@ public class TellingThePartiesOfTheEnd
         OrganisationId party = new(id);
         var late = asked.After(asked.ApplyDueSteps(dayAfter)).After(it => it.Leave(Leader(Bikuben), Bikuben));
 
-        var joined = late.After(it => it.AddParty(WorkContext(Editor(Kbt), late.EnforcedTimeLimits, dayAfter), party));
+        var joined = late.After(it => it.AddParty(WorkContext(Editor(Kbt), dayAfter), party));
 
         var task = TasksOf(party, joined).Single();
         Assert.Equal((WaitingTypes.Signature, Kbt), (task.Type, task.By));

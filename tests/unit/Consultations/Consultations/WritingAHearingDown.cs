@@ -14,7 +14,7 @@ public class WritingAHearingDown
             { "an issuer of two lines", "consultation.no_issuer" },
             { "a document without its address", "consultation.document" },
             { "a document that runs", "consultation.document" },
-            { "a reminder at the stop", "consultation.reminders" },
+            { "a reminder at the deadline", "consultation.reminders" },
             { "a reminder years before", "consultation.reminders" },
             { "a deadline that has passed", "consultation.deadline_past" },
             { "nothing wrong", "yes" },
@@ -37,8 +37,8 @@ public class WritingAHearingDown
             {
                 Profile = Profile with { Documents = [new("Notat", "javascript:alert(1)")] },
             },
-            "a reminder at the stop" => Found with { Rule = new(21, 10, 3, [7, 0]) },
-            "a reminder years before" => Found with { Rule = new(21, 10, 3, [1001]) },
+            "a reminder at the deadline" => Found with { Rule = new(0, 0, 0, [7, 0]) },
+            "a reminder years before" => Found with { Rule = new(0, 0, 0, [1001]) },
             "a deadline that has passed" => Found with { Deadline = new(Noon, null) },
             _ => Found with { Deadline = new(Noon.AddMicroseconds(1), null) },
         };
@@ -46,7 +46,7 @@ public class WritingAHearingDown
         Assert.Equal(
             outcome,
             OutcomeCode(
-                Discovered.ChangeAndResumeSignOff(
+                Discovered.Change(
                     Editor(Kbt),
                     null,
                     new(
@@ -87,7 +87,7 @@ public class WritingAHearingDown
     {
         Assert.All(
             [
-                Consultation.None.ChangeAndResumeSignOff(
+                Consultation.None.Change(
                     Editor(Kbt),
                     null,
                     new("Ny", null, null, null, null, null, null),
@@ -142,16 +142,11 @@ public class WritingAHearingDown
     }
 
     [Fact]
-    public void an_empty_response_cannot_be_frozen_by_hand_or_sent_for_signing()
+    public void an_empty_response_cannot_be_sent_for_signing()
     {
         NewResponse response = new(Kbt, [Varres, Bikuben], "nb", TwoOfThree, false, []);
         var empty = Opened.After(it => it.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon));
-        Assert.Equal("response.nothing_written", OutcomeCode(empty.Response.FreezeDraft(WorkContext(Editor(Kbt)))));
-        var planned = empty.After(empty.ApplyDueSteps(empty.EnforcedTimeLimits.DraftFreeze));
-        Assert.Equal(
-            "response.nothing_written",
-            OutcomeCode(planned.Response.BeginSigning(WorkContext(Editor(Kbt), planned.EnforcedTimeLimits)))
-        );
+        Assert.Equal("response.nothing_written", OutcomeCode(empty.Response.BeginSigning(WorkContext(Editor(Kbt)))));
     }
 
     [Fact]

@@ -29,7 +29,7 @@ public class WritingOtherKinds
     [Fact]
     public void a_printed_op_ed_passes_to_a_signer_when_the_owner_did_not_sign()
     {
-        var ready = SigningOf(opEd).Signed(Varres).After(it => it.EndSigning(WorkContext(Editor(Kbt))));
+        var ready = SigningOf(opEd).Signed(Varres);
         var printed = ready.After(ready.Submit());
 
         Assert.Equal((Varres, ConsultationState.Closed), (printed.Owner, printed.State));
@@ -58,18 +58,14 @@ public class WritingOtherKinds
         var finished = ready.After(ready.Submit(late));
         var moved = ConsultationChange.None with { HeldAt = new(Deadline.AddDays(40), null) };
 
-        Assert.Equal(Deadline.AddDays(27), signing.EnforcedTimeLimits.SignOffStop);
+        Assert.Equal(Deadline.AddDays(30), signing.AnswersDueAt);
         Assert.Equal(
             Deadline.AddDays(40),
-            finished
-                .After(finished.ChangeAndResumeSignOff(Editor(Kbt), null, moved, late, NothingMissing))
-                .ResponseReadyBy
+            finished.After(finished.Change(Editor(Kbt), null, moved, late, NothingMissing)).ResponseReadyBy
         );
         Assert.Equal(
             "response.is_submitted",
-            OutcomeCode(
-                finished.ChangeAndResumeSignOff(Editor(Kbt), null, moved with { Title = "Ny" }, late, NothingMissing)
-            )
+            OutcomeCode(finished.Change(Editor(Kbt), null, moved with { Title = "Ny" }, late, NothingMissing))
         );
     }
 
@@ -81,9 +77,7 @@ public class WritingOtherKinds
 
         Assert.Equal(
             "yes",
-            OutcomeCode(
-                ready.After(ready.Submit()).ChangeAndResumeSignOff(Editor(Kbt), null, moved, Noon, NothingMissing)
-            )
+            OutcomeCode(ready.After(ready.Submit()).Change(Editor(Kbt), null, moved, Noon, NothingMissing))
         );
     }
 
@@ -136,10 +130,8 @@ public class WritingOtherKinds
         var reopened = Reopened(signed.After(signed.Judge(signed.VerdictOf(Varres, Verdict.Abstain))));
         var change = ConsultationChange.None with { Title = title, Issuer = issuer, Topics = ["hope"] };
 
-        var changed = reopened.After(reopened.ChangeAndResumeSignOff(Editor(Kbt), null, change, Noon, NothingMissing));
-        var signing = changed
-            .Frozen()
-            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), changed.EnforcedTimeLimits)));
+        var changed = reopened.After(reopened.Change(Editor(Kbt), null, change, Noon, NothingMissing));
+        var signing = changed.After(it => it.BeginSigning(WorkContext(Editor(Kbt))));
 
         Assert.Equal(asked, signing.Response.PartiesWithPendingVerdict.Count());
         Assert.Equal(ResponseState.Ready, signing.Signed(Kbt, Varres).Response.State);
@@ -150,7 +142,7 @@ public class WritingOtherKinds
     {
         var stored = Reopened(SigningOf(opEd).Signed(Kbt));
         var consultation = Reopened(SigningOf(Found).Signed(Kbt));
-        var renamed = consultation.ChangeAndResumeSignOff(
+        var renamed = consultation.Change(
             Editor(Kbt),
             null,
             ConsultationChange.None with
@@ -264,7 +256,7 @@ public class WritingOtherKinds
 
     private static Consultation Moved(Consultation consultation, int days) =>
         consultation.After(
-            consultation.ChangeAndResumeSignOff(
+            consultation.Change(
                 Editor(Kbt),
                 null,
                 ConsultationChange.None with
@@ -281,14 +273,11 @@ public class WritingOtherKinds
 
     private static Consultation SigningOf(NewConsultation text)
     {
-        NewResponse response = new(Kbt, [Varres], "nb", new(2, [], IfMissed.SubmitForSigners), false, [])
-        {
-            OpensConsultation = true,
-        };
+        NewResponse response = new(Kbt, [Varres], "nb", new(2, [], IfMissed.SubmitForSigners), false, []);
         var found = Consultation.None.After(Discover(text));
         var begun = found.After(
             found.BeginResponse(Editor(Kbt), response, NothingMissing, [Section(1, "Gi håp.")], Noon)
         );
-        return begun.Frozen().After(it => it.BeginSigning(WorkContext(Editor(Kbt), begun.EnforcedTimeLimits)));
+        return begun.After(it => it.BeginSigning(WorkContext(Editor(Kbt))));
     }
 }

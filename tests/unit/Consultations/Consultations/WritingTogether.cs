@@ -72,10 +72,10 @@ public class WritingTogether
     }
 
     [Fact]
-    public void writing_is_refused_once_the_draft_is_frozen()
+    public void only_the_lead_writes_once_the_parties_are_asked()
     {
-        Assert.Equal("response.not_drafting", OutcomeCode(Begun.Frozen().Write(Kbt, 1, "For sent.")));
-        Assert.Equal("response.not_drafting", OutcomeCode(Signing.Write(Kbt, 1, "For sent.")));
+        Assert.Equal("response.not_drafting", OutcomeCode(Signing.Write(Varres, 1, "For sent.")));
+        Assert.Equal("yes", OutcomeCode(Signing.Write(Kbt, 1, "En retting.")));
     }
 
     [Fact]
@@ -105,24 +105,16 @@ public class TheStatesOfAResponse
 {
     /// <summary>Each step in each state: <c>yes</c>, <c>so</c>, or why not.</summary>
     [Theory]
-    [InlineData("drafting", "freeze", "yes")]
-    [InlineData("drafting", "sign", "response.not_frozen")]
+    [InlineData("drafting", "sign", "yes")]
     [InlineData("drafting", "reopen", "so")]
     [InlineData("drafting", "abandon", "yes")]
-    [InlineData("frozen", "freeze", "so")]
-    [InlineData("frozen", "sign", "yes")]
-    [InlineData("frozen", "reopen", "yes")]
-    [InlineData("frozen", "abandon", "yes")]
-    [InlineData("signing", "freeze", "response.not_drafting")]
     [InlineData("signing", "sign", "so")]
     [InlineData("signing", "reopen", "yes")]
     [InlineData("signing", "abandon", "yes")]
-    [InlineData("ready", "freeze", "response.not_drafting")]
     [InlineData("ready", "sign", "so")]
     [InlineData("ready", "reopen", "yes")]
     [InlineData("ready", "abandon", "yes")]
-    [InlineData("abandoned", "freeze", "response.not_drafting")]
-    [InlineData("abandoned", "sign", "response.not_frozen")]
+    [InlineData("abandoned", "sign", "response.not_under_way")]
     [InlineData("abandoned", "reopen", "yes")]
     [InlineData("abandoned", "abandon", "so")]
     public void each_state_allows_only_its_listed_steps_and_only_for_the_lead(string state, string step, string outcome)
@@ -130,7 +122,6 @@ public class TheStatesOfAResponse
         var consultation = state switch
         {
             "drafting" => Begun,
-            "frozen" => Begun.Frozen(),
             "signing" => Signing,
             "ready" => Signing.Signed(Kbt, Varres, Bikuben),
             _ => Begun.After(response => response.Abandon(Editor(Kbt), "Ble for sent", "hash")),
@@ -142,10 +133,7 @@ public class TheStatesOfAResponse
 
     [Fact]
     public void reopening_without_a_reason_is_refused() =>
-        Assert.Equal(
-            "response.no_reason",
-            OutcomeCode(Signing.Response.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), " ", "hash"))
-        );
+        Assert.Equal("response.no_reason", OutcomeCode(Signing.Response.Reopen(WorkContext(Editor(Kbt)), " ", "hash")));
 
     [Theory]
     [InlineData(ConsultationState.Discovered, "consultation.not_open")]
@@ -213,13 +201,8 @@ public class TheStatesOfAResponse
     ) =>
         step switch
         {
-            "freeze" => consultation.Response.FreezeDraft(WorkContext(by)),
-            "sign" => consultation.Response.BeginSigning(WorkContext(by, consultation.EnforcedTimeLimits)),
-            "reopen" => consultation.Response.Reopen(
-                WorkContext(by, consultation.EnforcedTimeLimits),
-                "Ny kunnskap",
-                "hash"
-            ),
+            "sign" => consultation.Response.BeginSigning(WorkContext(by)),
+            "reopen" => consultation.Response.Reopen(WorkContext(by), "Ny kunnskap", "hash"),
             _ => consultation.Response.Abandon(by, "Ble for sent", "hash"),
         };
 }

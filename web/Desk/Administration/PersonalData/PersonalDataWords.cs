@@ -35,11 +35,6 @@ internal static class PersonalDataWords
             "Only someone signed in with a personal account can approve this. Edit the text, or ask a member of the centre’s staff to approve it."];
         public string CorrectText => words["Rett teksten", "Rett teksten", "Edit text"];
 
-        /// <summary>The reason for opening a locked text again, which the participants read.</summary>
-        public string ReasonForCorrecting => words[
-            "Teksten har personopplysninger som skal rettes.",
-            "Teksten har personopplysningar som skal rettast.",
-            "The text contains personal data that needs to be corrected."];
         public string LookBeforeSending => words[
             "Svaret kan ikke sendes før dere har sett på det som er merket over. Hvis dere retter teksten, må de som har signert, signere på nytt.",
             "Svaret kan ikkje sendast før de har sett på det som er merkt over. Om de rettar teksten, må dei som har signert, signere på nytt.",

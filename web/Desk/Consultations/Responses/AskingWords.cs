@@ -71,10 +71,6 @@ internal static class AskingWords
             "Fristen er ute. De kan framleis svare og gjere teksten ferdig, men spør mottakaren om dei tek imot "
             + "han.",
             "The deadline has passed. You can still sign and finalise the text, but check that the recipient will accept it."];
-        public string LaterDateResumes => words[
-            "Siste dag for å signere er over. Velger de som leder arbeidet en senere dag, kan dere fortsette.",
-            "Siste dag for å signere er over. Vel dei som leier arbeidet ein seinare dag, kan de halde fram.",
-            "The signing deadline has passed. The lead needs to extend it before you can continue."];
         public string SignaturesToFinishNotice(int count) => words[
             $"Dere kan gjøre teksten ferdig når minst {count} har sagt ja til den slik den er nå.",
             $"De kan gjere teksten ferdig når minst {count} har sagt ja til han slik han er no.",

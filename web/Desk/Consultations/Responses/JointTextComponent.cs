@@ -99,7 +99,6 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
         verdict switch
         {
             { HasAnswered: false } => Words.HasNotAnswered,
-            { Verdict: Verdict.None } => Words.HasAnswered,
             _ => At.Site.Words.DisplayName(verdict.Verdict, !verdict.Except.IsEmpty, Response.PrintsAbstentionAsNo),
         };
 }

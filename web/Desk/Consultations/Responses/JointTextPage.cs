@@ -102,7 +102,6 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             TextParts = response.Allows(ResponseAction.Redact)
                 ? await grain.FindPartsWithWords(request.By, words: "", cancellation)
                 : [],
-            SectionNumbersAwaitingReply = waiting?.Unanswered ?? [],
             RemovableParties = await grain.RemovableParties(request.By, cancellation),
             UnseenPartyChanges = waiting?.PartyChanges ?? [],
             SuggestedContact = isSender ? await SuggestContact(request, cancellation) : null,

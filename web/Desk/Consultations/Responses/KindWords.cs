@@ -93,25 +93,6 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         ? [words.DraftStep, words.AnswersStep, words["På trykk", "På trykk", "Printed"]]
         : [words.DraftStep, words.AnswersStep, words["Ferdig", "Ferdig", "Finalised"], words["Sendt", "Sendt", "Sent"]];
 
-    public string CentresSignNow => PickByKind(
-        words.CentresSignNow,
-        words[
-            "Når alle har svart, kan dere sende kronikken til avisen.",
-            "Når alle har svart, kan de sende kronikken til avisa.",
-            "Once everyone has replied, you can send the op-ed to the newspaper."],
-        words[
-            "Når alle har svart, kan dere gjøre notatet ferdig.",
-            "Når alle har svart, kan de gjere notatet ferdig.",
-            "Once everyone has replied, you can finalise the submission."]);
-
-    public string EnoughSigned => PickByKind(
-        words.EnoughSigned,
-        words[
-            "Dere kan vente på flere, eller avslutte signeringen nå. Kronikken nevner bare dem som har signert.",
-            "De kan vente på fleire, eller avslutte signeringa no. Kronikken nemner berre dei som har signert.",
-            "You can wait for the others to reply or close signing now. Only the signatories will be named."],
-        words.EnoughSigned);
-
     public string SubmittingMeans => PickByKind(
         words.SubmittingMeans,
         words[

@@ -46,9 +46,6 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
 
     public SubmissionView? Submission { get; init; }
 
-    /// <summary>The numbers of sections where others wait for a reply from the organisation.</summary>
-    public ImmutableArray<int> SectionNumbersAwaitingReply { get; init; } = [];
-
     /// <summary>The centres that can begin a text. Empty if there is one already.</summary>
     public ImmutableArray<OrganisationId> PossibleLeadCentres { get; init; } = [];
 

@@ -12,9 +12,7 @@ internal static class ResponseButtons
     public const string AskAtOnce = "spor";
     public const string Decline = "ikke";
     public const string AnswerAfterAll = "likevel";
-    public const string Lock = "las";
     public const string BeginSigning = "signering";
-    public const string EndSigning = "nok";
     public const string Reopen = "apne";
     public const string DiscardFile = "forkast-fil";
     public const string MarkSent = "sendt";
@@ -28,8 +26,6 @@ internal static class ResponseButtons
     [
         Decline,
         AnswerAfterAll,
-        EndSigning,
-        Lock,
         BeginSigning,
         Reopen,
         DiscardFile,
@@ -46,9 +42,7 @@ internal static class ResponseButtons
         {
             Decline => ResponseMessages.Declined,
             AnswerAfterAll => ResponseMessages.Reconsidered,
-            Lock => ResponseMessages.Locked,
             BeginSigning => ResponseMessages.Asked,
-            EndSigning => ResponseMessages.SigningEnded,
             Abandon or Close => ResponseMessages.Abandoned,
             EraseHeadline => ResponseMessages.HeadlineErased,
             SetReplyDate => FeedbackMessages.ReplyDateSaved,

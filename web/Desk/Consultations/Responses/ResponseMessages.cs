@@ -137,12 +137,6 @@ internal sealed class ResponseMessages : IDeskMessages
         "Opplysningane er lagra.",
         "Details saved.");
 
-    public static DeskMessage DatesSaved { get; } = new(
-        "tekst-datoer",
-        "Datoene er lagret.",
-        "Datoane er lagra.",
-        "Dates saved.");
-
     public static DeskMessage FindingConfirmed { get; } = new(
         "tekst-kan-sta",
         "Du har sagt at dette kan stå.",
@@ -178,18 +172,6 @@ internal sealed class ResponseMessages : IDeskMessages
         "Dere står ikke over lenger.",
         "De står ikkje over lenger.",
         "You have opted back in.");
-
-    public static DeskMessage Locked { get; } = new(
-        "tekst-last",
-        "Dere har låst teksten.",
-        "De har låst teksten.",
-        "Text locked.");
-
-    public static DeskMessage SigningEnded { get; } = new(
-        "tekst-signering-slutt",
-        "Signeringen er avsluttet.",
-        "Signeringa er avslutta.",
-        "Signing closed.");
 
     public static DeskMessage Abandoned { get; } = new(
         "tekst-gitt-opp",
@@ -267,11 +249,6 @@ internal sealed class ResponseMessages : IDeskMessages
             "The registration deadline must be before the hearing. Change it or leave it blank."),
         new("consultation.deadline_past", "Fristen har gått ut.", "Fristen har gått ut.", "The deadline has passed."),
         new(
-            "consultation.plan_out_of_order",
-            "Datoene må komme i rekkefølge: først låses teksten, så er det siste dag for forslag og kommentarer, så siste dag for å signere, og til slutt fristen.",
-            "Datoane må kome i rekkjefølgje: først blir teksten låst, så er det siste dag for forslag og kommentarar, så siste dag for å signere, og til slutt fristen.",
-            "The dates must be in this order: text locked, last day for suggestions and comments, last day to sign, deadline."),
-        new(
             "consultation.no_title",
             "Skriv hva det er høring om.",
             "Skriv kva det er høyring om.",
@@ -282,11 +259,6 @@ internal sealed class ResponseMessages : IDeskMessages
             "Adressen må begynne med https://.",
             "Adressa må byrje med https://.",
             "The address must start with https://."),
-        new(
-            "response.amendments_open",
-            "Godta eller avvis alle forslagene først.",
-            "Godta eller avvis alle forslaga først.",
-            "Accept or reject all suggestions first."),
         new(
             "response.findings_open",
             "Se først på det som kan være personopplysninger.",
@@ -302,11 +274,6 @@ internal sealed class ResponseMessages : IDeskMessages
             "Dere kan ikke signere nå. Se på svaret hvorfor.",
             "De kan ikkje signere no. Sjå på svaret kvifor.",
             "Signing is not open. The status panel shows why."),
-        new(
-            "response.not_frozen",
-            "Teksten er åpnet igjen. Lås den først.",
-            "Teksten er opna igjen. Lås han først.",
-            "The text has been reopened. Lock it first."),
         new(
             "response.is_submitted",
             "Teksten er ferdig og kan ikke endres.",
@@ -339,11 +306,6 @@ internal sealed class ResponseMessages : IDeskMessages
             "The deadline has passed. If you have an extension, edit the consultation first."),
         new("consultation.is_closed", "Høringen er avsluttet.", "Høyringa er avslutta.", "The consultation is closed."),
         new(
-            "consultation.being_signed",
-            "Sentrene signerer nå, så dette kan ikke endres. Dere kan fortsatt endre fristen.",
-            "Sentera signerer no, så dette kan ikkje endrast. De kan framleis endre fristen.",
-            "You cannot change this while signing is open, but you can still change the deadline."),
-        new(
             "comment.no_open_thread",
             "Noen har allerede avsluttet samtalen. Et svar åpner den igjen.",
             "Nokon har alt avslutta samtalen. Eit svar opnar han att.",
@@ -364,16 +326,6 @@ internal sealed class ResponseMessages : IDeskMessages
             "Ikke nok har signert ennå.",
             "Ikkje nok har signert enno.",
             "There are not enough signatures yet."),
-        new(
-            "response.sign_off_over",
-            "Tiden for å signere er over.",
-            "Tida for å signere er over.",
-            "Signing has closed."),
-        new(
-            "response.comments_over",
-            "Tiden for kommentarer og endringer er over.",
-            "Tida for kommentarar og endringar er over.",
-            "The deadline for comments and suggestions has passed."),
         new("section.no_title", "Delen trenger en tittel.", "Delen treng ein tittel.", "The section needs a title."),
         new(
             "verdict.text_changed",

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
@@ -33,7 +32,6 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             { AllowedButtonValues = ResponseButtons.StepButtonValues },
         new("changeParties", "POST", ResponseLinks.Route.ChangeParties, Role.Editor, WithRouteItemOrRedirect<ConsultationId>(ChangeParties))
             { AllowedButtonValues = PartyButtons.All },
-        new("changePlan", "POST", ResponseLinks.Route.ChangePlanDates, Role.Editor, ChangePlanDates),
         new("confirmFinding", "POST", ResponseLinks.Route.ConfirmFinding(new("{finding}")), Role.Editor, ConfirmFindingIsPublishable),
         new("submitResponse", "POST", ResponseLinks.Route.Submit, Role.Editor, CreateSubmission)
             { FindPublicTexts = new LetterLinks(grains).LoadTexts },
@@ -109,55 +107,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     }
 
     /// <summary>
-    /// Changes the days of the plan. They are counted back from the deadline, so that they move with it.
-    /// </summary>
-    private Task<DeskResponse> ChangePlanDates(DeskRequest request, CancellationToken cancellation) =>
-        RunCommandAndRespond(
-            request,
-            ResponseMessages.DatesSaved,
-            async grain =>
-            {
-                var found = await grain.Get(request.By, cancellation);
-                if (found.Value is not { } consultation)
-                {
-                    return found.Refusal;
-                }
-
-                var deadline = DateOnly.FromDateTime(NorwegianDates.ToLocal(consultation.ReadyBy));
-                var rule = new PlanRule(
-                    Days("lases", consultation.Rule.DraftFreezeDays),
-                    Days("endringer", consultation.Rule.CommentStopDays),
-                    Days("signering", consultation.Rule.SignOffStopDays),
-                    consultation.Rule.ReminderDays
-                );
-                ConsultationChange change = new(
-                    Title: null,
-                    Issuer: null,
-                    Reference: null,
-                    Deadline: null,
-                    Documents: null,
-                    Questions: null,
-                    rule
-                );
-                var changed = await grain.Change(request.CreateCommand(), null, change, cancellation);
-                return changed.Refusal;
-
-                int Days(string field, int current) =>
-                    DateOnly.TryParseExact(
-                        request.ReadText(field),
-                        "yyyy-MM-dd",
-                        CultureInfo.InvariantCulture,
-                        DateTimeStyles.None,
-                        out var day
-                    )
-                        ? deadline.DayNumber - day.DayNumber
-                        : current;
-            },
-            cancellation
-        );
-
-    /// <summary>
-    /// Takes the step that the button names. Freezing and signing may lead to a question about personal data first.
+    /// Takes the step that the button names. Asking for signatures may lead to a question about personal data first.
     /// </summary>
     private async Task<DeskResponse> AskAboutFindingsOrTakeStep(
         DeskRequest request,
@@ -165,31 +115,18 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         CancellationToken cancellation
     )
     {
-        if (request.PressedButton is not (ResponseButtons.Lock or ResponseButtons.BeginSigning))
+        if (request.PressedButton != ResponseButtons.BeginSigning)
         {
             return await TakeChosenStep(request, cancellation);
         }
 
-        if (request.HasField(PersonalDataQuestion.Correct))
-        {
-            var reopened = await grains
-                .Consultation(id)
-                .ReturnToDrafting(request.CreateCommand(), request.Context.Words.ReasonForCorrecting, cancellation);
-            return reopened.Succeeded
-                ? DeskResponse.Redirect(SectionPath(request, id, request.ReadNumber("del") ?? 1))
-                : await Show(request.WithError(reopened.Refusal), cancellation);
-        }
-
-        ReviewedStep step = new(
-            request.PressedButton == ResponseButtons.Lock ? LockingStep.Freeze : LockingStep.BeginSigning,
-            FindingQuestions.ReadConfirmedIds(request)
-        )
+        SigningRequest signing = new(FindingQuestions.ReadConfirmedIds(request))
         {
             ReplyBy = ReplyDateField.Read(request),
             Message = CommentFields.ReadRequestMessage(request),
         };
         var refusal = (
-            await grains.Consultation(id).ApproveFindingsAndAdvancePhase(request.CreateCommand(), step, cancellation)
+            await grains.Consultation(id).RequestSignatures(request.CreateCommand(), signing, cancellation)
         ).Refusal;
         var question =
             refusal?.Code == "response.findings_open" ? await AskAboutFindings(request, id, cancellation) : null;
@@ -220,9 +157,6 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                         await grain.Redact(request.CreateCommand(), HeadlineRedaction(request), cancellation)
                     ).Refusal,
                     ResponseButtons.Close => (await grain.Close(request.CreateCommand(), cancellation)).Refusal,
-                    ResponseButtons.EndSigning => (
-                        await grain.EndSigning(request.CreateCommand(), cancellation)
-                    ).Refusal,
                     ResponseButtons.Reopen => (
                         await grain.ReturnToDrafting(
                             request.CreateCommand(),
@@ -277,15 +211,11 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         var findings = (await grain.ListPersonalDataFindings(request.By, false, 0, AtOnce, cancellation))
             .OrEmpty()
             .RemoveAll(one => one.Section is null);
-        if (
-            findings is not [{ Section: { } first }, ..]
-            || (await grain.Response(request.By, cancellation)).Value is not { } response
-        )
+        if (findings.IsEmpty || (await grain.Response(request.By, cancellation)).Value is not { } response)
         {
             return null;
         }
 
-        // A locked text has to be opened again first, which the button does.
         var passages = findings.Select(finding => new MarkedPassage(
             finding.Part?.Excerpt ?? "",
             [(0, finding.Part?.Excerpt.Length ?? 0)],
@@ -298,9 +228,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                     ? SectionPath(request, id, section)
                     : null,
         });
-        var fields = request
-            .SubmittedFields.Where(field => field.Key is not ("del" or PersonalDataQuestion.Confirmed))
-            .Append(new("del", first.ToString(CultureInfo.InvariantCulture)));
+        var fields = request.SubmittedFields.Where(field => field.Key != PersonalDataQuestion.Confirmed);
         PersonalDataQuestion question = new(
             request.Path,
             [.. fields],

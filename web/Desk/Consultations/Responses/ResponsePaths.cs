@@ -55,8 +55,6 @@ internal sealed record ResponseLinks(string Path) : DeskAddress(Path)
 
     public string ChangeParties => $"{Path}/parter";
 
-    public string ChangePlanDates => $"{Path}/datoer";
-
     public string ArrangeSections => $"{Path}/deler";
 
     public string Sign => $"{Path}/signer";

@@ -95,32 +95,13 @@ internal static class ResponseWords
         public string DoNotSend => words["Ikke send svaret", "Ikkje send svaret", "Do not send the response"];
         public string WrittenIn => words["Språk", "Språk", "Language"];
         public string BeginResponse => words["Begynn å skrive", "Start å skrive", "Start writing"];
-        public string TextIsLocked => words["Teksten låses", "Teksten blir låst", "Text locked on"];
-        public string CommentsEnd => words[
-            "Siste dag for forslag og kommentarer",
-            "Siste dag for forslag og kommentarar",
-            "Last day for suggestions and comments"];
-        public string SigningEnds => words["Siste dag for å signere", "Siste dag for å signere", "Last day to sign"];
         public string LeadersSign => words[
             "En leder må signere for senteret.",
             "Ein leiar må signere for senteret.",
             "Only a leader can sign on behalf of the centre."];
         public string ChangeAnswer => words["Endre svaret vårt", "Endre svaret vårt", "Change answer"];
-        public string CentresSignNow => words[
-            "Sentrene signerer nå. Når alle har svart, kan svaret sendes.",
-            "Sentera signerer no. Når alle har svart, kan svaret sendast.",
-            "Signing is open. You can send the response once everyone has replied."];
-        public string EnoughSigned => words[
-            "Nok har signert, men noen har ikke svart. Dere kan vente på dem, eller avslutte signeringen nå. Da kan de ikke signere lenger.",
-            "Nok har signert, men nokon har ikkje svart. De kan vente på dei, eller avslutte signeringa no. Då kan dei ikkje signere lenger.",
-            "You have enough signatures. You can wait for the others to reply or close signing now. Once it is closed, no one else can sign."];
-        public string EndSigning => words["Avslutt signeringen", "Avslutt signeringa", "Close signing"];
         public string EmptySectionsAreLeftOut(string titles) =>
             $"{words["Disse delene er tomme og kommer ikke med:", "Desse delane er tomme og kjem ikkje med:", "These sections are empty and will be left out:"]} {titles}";
-        public string OthersWaitForAnswer(string titles) => words[
-            $"Noen venter på svar i {titles}. Svar først: det går ikke når signeringen har begynt.",
-            $"Nokon ventar på svar i {titles}. Svar først: det går ikkje når signeringa har byrja.",
-            $"Someone is waiting for a reply in {titles}. Reply now, as comments close when signing starts."];
         public string LeadHasSent(string lead) =>
             $"{lead} {words["har sendt det til dem som spurte.", "har sendt det til dei som spurde.", "has sent the response."]}";
         public string PrintFromMenu => words[
@@ -144,7 +125,6 @@ internal static class ResponseWords
             "Teksten blir offentleg. Sjå på kvar av desse. Rett teksten, eller sei at det kan stå.",
             "This text will be made public. Edit each passage, or confirm that it can be published."];
         public string MayBePublished => words["Dette kan stå", "Dette kan stå", "OK to publish"];
-        public string HasAnswered => words["har svart", "har svart", "answered"];
         public string HasNotAnswered => words["har ikke svart", "har ikkje svart", "no answer"];
         public string MissingAnswersLabel(int count) => words[
             $"Mangler svar ({count})", $"Manglar svar ({count})", $"No answer ({count})"];
@@ -158,17 +138,7 @@ internal static class ResponseWords
             "Teksten er endret siden, så signaturen teller ikke.",
             "Teksten er endra sidan, så signaturen tel ikkje.",
             "The text has changed since, so this signature does not count."];
-        public string LockingMeans => words[
-            "Når teksten er låst, endres den bare med forslag som dere godtar.",
-            "Når teksten er låst, blir han berre endra med forslag som de godtek.",
-            "Once the text is locked, it can only be changed by accepting suggestions."];
-        public string LockText => words["Lås teksten", "Lås teksten", "Lock text"];
-        public string SigningMeans => words[
-            "Sentrene får beskjed om at de kan lese og signere. Da kan ikke teksten endres lenger.",
-            "Sentera får beskjed om at dei kan lese og signere. Då kan ikkje teksten endrast lenger.",
-            "The centres will be asked to read and sign the text. After that, it cannot be changed."];
         public string AskForSignatures => words["Be sentrene signere", "Be sentera signere", "Ask for signatures"];
-        public string WriteMore => words["Skriv mer", "Skriv meir", "Reopen for editing"];
         public string GiveUp => words["Ikke svar likevel", "Ikkje svar likevel", "Abandon this response"];
         public string Why => words["Hvorfor?", "Kvifor?", "Reason"];
         public string WhereToRead => words[
@@ -192,13 +162,10 @@ internal static class ResponseWords
         public string PublishedAt => words[
             "Adressen der de viser svaret", "Adressa der dei viser svaret", "Link to the response on their website"];
         public string WhatWeAskedFor => words["Hva ba vi om?", "Kva bad vi om?", "What did you ask for?"];
-        public string WhoWrites => words[
-            "Hvem skriver denne delen?", "Kven skriv denne delen?", "Who can edit this section?"];
 
         public string DescribeResponseState(ResponseState state) => state switch
         {
             ResponseState.Drafting => words["Teksten skrives.", "Teksten blir skriven.", "Drafting"],
-            ResponseState.Frozen => words["Teksten er låst.", "Teksten er låst.", "The text is locked"],
             ResponseState.Signing => words["Sentrene signerer.", "Sentera signerer.", "Signing is open"],
             ResponseState.Ready => words[
                 "Nok sentre har signert. Svaret kan sendes.",
@@ -221,10 +188,10 @@ internal static class ResponseWords
         };
 
         /// <summary>
-        /// For example "3 av 5 har signert"; null outside the sign-off, and while answers are hidden.
+        /// For example "3 av 5 har signert"; null outside the sign-off.
         /// </summary>
         public string? SignatureCountLabel(ConsultationView consultation) =>
-            consultation is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: { } count } forecast }
+            consultation is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: var count } forecast }
                 ? words[
                     $"{count} av {forecast.Centres} har signert",
                     $"{count} av {forecast.Centres} har signert",
@@ -238,9 +205,9 @@ internal static class ResponseWords
                 : null;
     }
 
-    /// <summary>The days until the end of the sign-off would mislead if written notes are due before it.</summary>
+    /// <summary>The days until the hearing would mislead if written notes are due before it.</summary>
     private static bool ShowsSignOffCountdown(ConsultationView consultation) =>
         consultation is { Response: ResponseState.Signing, State: ConsultationState.Open }
         && consultation.Profile.Kind != JointTextKind.OpEd
-        && (consultation.Profile.NotesDue is null || consultation.Profile.NotesDue >= consultation.Plan.SignOffStop);
+        && (consultation.Profile.NotesDue is null || consultation.Profile.NotesDue >= consultation.ReadyBy);
 }

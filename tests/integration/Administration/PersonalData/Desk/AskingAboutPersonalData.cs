@@ -166,60 +166,17 @@ public class AskingAboutPersonalData(RunningGateway gateway)
             ("frist", "2099-03-01"),
             ("sporsmal", "Hva mener dere?")
         );
-        await PlannedText.Begin(gateway, lead);
+        await EmptyText.Begin(gateway, lead);
         var path = lead.Path;
         await lead.Follow("Hva mener dere?");
         await lead.Press("Lagre", ("tekst-del", Diagnosis));
         await lead.Open(path);
 
-        await lead.Press("Lås teksten");
+        await lead.Press("Be om signaturer");
         lead.Shows(Question);
-        await lead.Press("Dette kan stå, gå videre");
-        lead.Shows("Be sentrene signere");
-        await lead.Press("Skriv mer", ("grunn", "Et tillegg"));
-        await lead.Follow("Hva mener dere?");
-        await lead.Press("Lagre", ("tekst-del", $"{Diagnosis} Ola Nordmann har bipolar lidelse."));
-        await lead.Open(path);
-        await lead.Press("Lås teksten");
         await lead.Follow("Rett teksten");
 
         Assert.EndsWith("/del/1", lead.Address, StringComparison.Ordinal);
         Assert.NotNull(lead.Page.QuerySelector("[name=tekst-del]"));
-    }
-
-    [Fact]
-    public async Task a_locked_joint_text_can_be_corrected_from_the_personal_data_warning()
-    {
-        var centre = await gateway.CreateCentre();
-        using var lead = await Visitor.SignInAt(gateway, centre, "leader");
-        await lead.Open($"/desk/{centre}/svar/ny");
-        await lead.Press(
-            "Lagre",
-            ("tittel", gateway.UniqueName("Ny lov")),
-            ("fra", "Departementet"),
-            ("frist", "2099-03-01"),
-            ("sporsmal", "Hva mener dere?")
-        );
-        await PlannedText.Begin(gateway, lead);
-        var path = lead.Path;
-        await lead.Follow("Hva mener dere?");
-        await lead.Press("Lagre", ("tekst-del", "Vi vil ha mindre tvang."));
-        await lead.Open(path);
-        await lead.Press("Lås teksten");
-        await lead.Follow("Hva mener dere?");
-        await lead.Press("Send forslagene", ("tekst-del", Diagnosis));
-        await lead.Press("Godta");
-        await lead.Open(path);
-
-        await lead.Press("Be sentrene signere");
-        lead.Shows(Question);
-        await lead.Press("Rett teksten");
-        await lead.Press("Lagre", ("tekst-del", "Vi vil ha mindre tvang."));
-        await lead.TickAllChanges("Lagre endringene");
-        await lead.Open(path);
-        await lead.Press("Lås teksten");
-        await lead.Press("Be sentrene signere");
-
-        lead.Shows("Sentrene signerer nå");
     }
 }

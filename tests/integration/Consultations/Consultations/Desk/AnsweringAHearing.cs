@@ -1,9 +1,8 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.UnsavedTexts.Desk;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 
-/// <summary>Centres carry a response with a plan, as programs and earlier releases begin it, to its file.</summary>
+/// <summary>Centres carry a response that a program began without a text to its file.</summary>
 [Collection("desk")]
 public class AnsweringAHearing(RunningGateway gateway)
 {
@@ -21,7 +20,7 @@ public class AnsweringAHearing(RunningGateway gateway)
             ("sporsmal", "Hva mener dere?")
         );
         var path = lead.Path[$"/desk/{centre}".Length..];
-        await PlannedText.Begin(gateway, lead, [other, .. partners]);
+        await EmptyText.Begin(gateway, lead, [other, .. partners]);
         lead.Shows("Teksten skrives");
         var colleague = await Visitor.SignInAt(gateway, other, "leader");
         await colleague.Open($"/desk/{other}{path}");
@@ -40,7 +39,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_suggestion_sent_during_signing_is_refused_and_its_text_stays_on_the_page()
+    public async Task a_suggestion_sent_after_abandonment_is_refused_and_its_text_stays_on_the_page()
     {
         var (lead, other, path) = await Begun();
         using var disposed = lead;
@@ -49,8 +48,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         await lead.Press("Lagre", ("tittel-del", "Kort sagt"), ("tekst-del", "Vi vil ha mindre tvang."));
         await other.Follow("Hva mener dere?");
         await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
-        await lead.Press("Lås teksten");
-        await lead.Press("Be sentrene signere");
+        await lead.Press("Ikke svar likevel", ("grunn", "For sent"));
         await lead.Follow("Vis som brev");
         Assert.Equal(
             $"/desk/{lead.CurrentOrganisation}{path}",
@@ -61,24 +59,6 @@ public class AnsweringAHearing(RunningGateway gateway)
 
         other.Shows("Teksten tar ikke imot forslag og kommentarer nå.");
         Assert.Equal("Vi vil ha **ingen** tvang.", other.Page.QuerySelector("textarea[readonly]")!.TextContent.Trim());
-    }
-
-    [Fact]
-    public async Task the_lead_is_warned_of_an_unanswered_comment_before_signing()
-    {
-        var (lead, other, path) = await Begun();
-        using var disposed = lead;
-        using var alsoDisposed = other;
-        await lead.Follow("Hva mener dere?");
-        await lead.Press("Lagre", ("tittel-del", "Kort sagt"), ("tekst-del", "Vi vil ha mindre tvang."));
-        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
-        await lead.Press("Lås teksten");
-        lead.ShowsNo("Noen venter på svar");
-
-        await other.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
-
-        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
-        lead.Shows("Noen venter på svar i «Kort sagt».");
     }
 
     [Fact]
@@ -104,8 +84,7 @@ public class AnsweringAHearing(RunningGateway gateway)
 
         await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
         await lead.Press("Dette kan stå");
-        await lead.Press("Lås teksten");
-        await lead.Press("Be sentrene signere");
+        await lead.Press("Be om signaturer");
         await other.Open($"/desk/{other.CurrentOrganisation}");
         other.Shows("Les høringssvaret og svar");
         foreach (var leader in new[] { lead, other })
@@ -177,11 +156,9 @@ public class AnsweringAHearing(RunningGateway gateway)
         await partner.Press("Ferdig snakket");
         Assert.DoesNotContain("Svar på forslag", await Waiting(partner), StringComparison.Ordinal);
 
-        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
-        await lead.Press("Lås teksten");
         Assert.Contains("spør de andre om de står bak", await Waiting(lead), StringComparison.Ordinal);
         await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
-        await lead.Press("Be sentrene signere");
+        await lead.Press("Be om signaturer");
         foreach (var leader in new[] { lead, other, partner })
         {
             Assert.Contains("Les høringssvaret og svar", await Waiting(leader), StringComparison.Ordinal);
@@ -200,39 +177,6 @@ public class AnsweringAHearing(RunningGateway gateway)
             lead.Page.QuerySelector(".signatures")!.TextContent,
             StringComparison.Ordinal
         );
-    }
-
-    [Fact]
-    public async Task only_the_parties_chosen_by_the_lead_can_write_a_section()
-    {
-        var (lead, other, path) = await Begun();
-        using var disposed = lead;
-        using var alsoDisposed = other;
-        await lead.Follow("Hva mener dere?");
-        await lead.Press("Lagre", ("tekst-del", "Vi sier ja."), ("skriver", null));
-
-        await other.Open($"/desk/{other.CurrentOrganisation}{path}/del/1");
-        Assert.Null(other.Page.QuerySelector("[name=tittel-del]"));
-        await lead.Press("Lagre", ("skriver", other.CurrentOrganisation));
-        await other.Open($"/desk/{other.CurrentOrganisation}{path}/del/1");
-        await other.Press("Lagre", ("tekst-del", "Vi sier ja, og takk."));
-
-        other.Shows("og takk");
-
-        // A script for release 0.4 says whether it chooses the writers.
-        await lead.Open(lead.Address);
-        foreach (var chooses in new[] { null, "valgt" })
-        {
-            var version = Typist.ValueOf(lead, "fra-versjon");
-            await SendingFormsOfAnEarlierRelease.Post(
-                lead,
-                [("fra-versjon", version), ("tekst-del", "Ja."), ("skribenter", chooses)]
-            );
-            Assert.Equal(
-                (200, chooses is null),
-                (lead.Status, lead.Page.QuerySelector("[name=skriver][checked]") is not null)
-            );
-        }
     }
 
     [Fact]
@@ -350,13 +294,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         lead.Shows("Hent tilbake");
         lead.Shows("kommer ikke med: «Uten innhold»");
 
-        await lead.Press("Lagre", ("lases", "2099-02-28"));
-        Assert.Contains("Datoene må komme i rekkefølge", lead.Page.Body!.TextContent, StringComparison.Ordinal);
-        await lead.Press("Lagre", ("lases", "2099-02-15"));
-        lead.Shows("15. februar 2099");
-
-        await lead.Press("Lås teksten");
-        await lead.Press("Be sentrene signere");
+        await lead.Press("Be om signaturer");
         foreach (var leader in new[] { lead, other })
         {
             await leader.Open($"/desk/{leader.CurrentOrganisation}{path}/signer");
@@ -380,7 +318,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_dissent_needs_a_statement_and_is_otherwise_shown_as_an_abstention()
+    public async Task a_dissent_needs_a_statement_and_is_otherwise_shown_as_a_no_without_words()
     {
         var (lead, other, path) = await Begun();
         using var disposed = lead;
@@ -388,11 +326,10 @@ public class AnsweringAHearing(RunningGateway gateway)
         await lead.Follow("Hva mener dere?");
         await lead.Press("Lagre", ("tekst-del", "Ja."));
         await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
-        await lead.Press("Lås teksten");
-        await lead.Press("Be sentrene signere");
+        await lead.Press("Be om signaturer");
         await other.Open($"/desk/{other.CurrentOrganisation}{path}/signer");
         await other.Press("Gi svar", ("svar", "Dissent"));
-        other.Shows($"{other.CurrentOrganisation}: Avstår");
+        other.Shows($"{other.CurrentOrganisation}: Signerer ikke");
 
         await other.Press("Gi svar", ("svar", "Dissent"), ("ord", "Vi mener nei."));
 

@@ -92,7 +92,6 @@ public class CorrectingAnOpEd(RunningGateway gateway)
 
     private static async Task BeginSigning(SmallNetwork network, string path)
     {
-        await network.Coordinator.Post($"{path}/response/freeze", null).IsStatus(200);
         await network.Coordinator.Post($"{path}/response/signing", null).IsStatus(200);
     }
 

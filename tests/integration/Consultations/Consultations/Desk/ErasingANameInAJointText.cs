@@ -122,22 +122,6 @@ public class ErasingANameInAJointText(RunningGateway shared)
     }
 
     [Fact]
-    public async Task the_search_reveals_no_hidden_answer()
-    {
-        await Begin("Nordbakk", hidesVerdicts: true);
-        await Post(_lead, "freeze");
-        await Post(_lead, "signing");
-        await Dissent("Vi angrer.");
-        await Dissent("Vi er uenige.");
-        using var desk = await Visitor.SignInAt(_gateway, _leadId);
-
-        Assert.Empty(await Search(desk, "angrer"));
-        Assert.Empty(await Search(desk, "uenige"));
-        await desk.Open(DeskPage);
-        desk.ShowsNo("skrev i");
-    }
-
-    [Fact]
     public async Task a_headline_and_a_section_title_stay_out_of_the_browsers_history()
     {
         await Begin("Austbakk");
@@ -163,7 +147,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
     /// <summary>
     /// The description has the surname alone, to tell it from the texts that must leave the database.
     /// </summary>
-    private async Task Begin(string surname, bool hidesVerdicts = false)
+    private async Task Begin(string surname)
     {
         _name = surname;
         _leadId = await _gateway.CreateCentre();
@@ -201,10 +185,10 @@ public class ErasingANameInAJointText(RunningGateway shared)
                     centres = new[] { _partyId },
                     quorum,
                     sections,
-                    hidesVerdicts,
                 }
             )
             .IsStatus(201);
+        await Post(_lead, "reopen", new { reason = "Mer å skrive" });
     }
 
     private async Task Discuss()
@@ -221,7 +205,6 @@ public class ErasingANameInAJointText(RunningGateway shared)
 
     private async Task Sign()
     {
-        await Post(_lead, "freeze");
         await Post(_lead, "signing");
         var sections = (await _lead.Get(Response)).Json.GetProperty("sections").EnumerateArray();
         var read = sections.Select(it => new { section = it.GetProperty("number"), hash = it.GetProperty("hash") });

@@ -15,24 +15,17 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
     private const string GoOn = "Dette kan stå, gå videre";
     private const string OnlyStaffConfirm = "Bare en som er logget inn med sitt eget navn";
 
-    [Theory, InlineData(TextStage.Discussed), InlineData(TextStage.Asked)]
-    public async Task an_operator_can_correct_but_not_confirm_personal_data_in_a_joint_text(TextStage stage)
+    [Fact]
+    public async Task an_operator_can_correct_but_not_confirm_personal_data_in_a_joint_text()
     {
         var lead = await gateway.CreateCentre();
-        StagedJointText texts = new(gateway, new(lead), new(await gateway.CreateCentre())) { LeadFinishes = true };
-        var address = $"/desk/{lead}/svar/{await texts.Create(stage)}";
+        StagedJointText texts = new(gateway, new(lead), new(await gateway.CreateCentre()));
         using var staff = await SignedInOperator.OpenBrowser(gateway);
+        await staff.Open($"/desk/{lead}/svar/{await texts.Create(TextStage.Discussed)}");
+        Assert.DoesNotContain(ButtonsOf(staff), it => it.Value == "signering");
 
-        if (stage == TextStage.Asked)
-        {
-            await staff.Open($"{address}/del/1");
-            await staff.Press(ButtonsOf(staff)[0], [("tekst-del", "Ring 912 34 567.")]);
-        }
-        else
-        {
-            await staff.Open(address);
-            await staff.Press(ButtonsOf(staff).Single(it => it.Value == "signering"), []);
-        }
+        await staff.Open($"/desk/{lead}/svar/{await texts.Create(TextStage.Asked)}/del/1");
+        await staff.Press(ButtonsOf(staff)[0], [("tekst-del", "Ring 912 34 567.")]);
 
         staff.Shows(OnlyStaffConfirm);
         staff.ShowsNo(GoOn);
@@ -42,25 +35,14 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
 
     [Fact]
     public async Task every_offered_button_succeeds_while_the_finished_file_awaits_sending() =>
-        await PressAll(gateway, JointTextKind.Response, leadFinishes: true, isLate: false, [TextStage.FileFixed]);
+        await PressAll(gateway, JointTextKind.Response, isLate: false, [TextStage.FileFixed]);
 
-    internal static async Task PressAll(
-        RunningGateway gateway,
-        JointTextKind kind,
-        bool leadFinishes,
-        bool isLate,
-        TextStage[] stages
-    )
+    internal static async Task PressAll(RunningGateway gateway, JointTextKind kind, bool isLate, TextStage[] stages)
     {
         var lead = await gateway.CreateCentre();
         var party = await gateway.CreateCentre();
         var outsider = await gateway.CreateCentre();
-        StagedJointText texts = new(gateway, new(lead), new(party))
-        {
-            Kind = kind,
-            LeadFinishes = leadFinishes,
-            IsLate = isLate,
-        };
+        StagedJointText texts = new(gateway, new(lead), new(party)) { Kind = kind, IsLate = isLate };
         (string Centre, string Role)[] roles =
         [
             (lead, "leader"),
@@ -142,7 +124,6 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
                 "ny-part" => outsider,
                 "feil-part" => field.LastElementChild!.GetAttribute("value"),
                 "ny-leder" or "med" => party,
-                "lases" => Shifted(field, days: -1),
                 "frist" => Shifted(field, days: 1),
                 _ => null,
             };
@@ -186,12 +167,8 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
 public class PressingTheButtonsOfEveryStage(AgeingSessions gateway) : IClassFixture<AgeingSessions>
 {
     [Theory]
-    [InlineData(JointTextKind.Response, false, false), InlineData(JointTextKind.Response, false, true)]
-    [InlineData(JointTextKind.Response, true, false), InlineData(JointTextKind.OralHearing, true, true)]
-    [InlineData(JointTextKind.OpEd, true, true)]
-    public Task every_offered_button_succeeds_at_every_stage_and_in_every_role(
-        JointTextKind kind,
-        bool leadFinishes,
-        bool isLate
-    ) => PressingEveryOfferedButton.PressAll(gateway, kind, leadFinishes, isLate, Enum.GetValues<TextStage>());
+    [InlineData(JointTextKind.Response, false), InlineData(JointTextKind.Response, true)]
+    [InlineData(JointTextKind.OralHearing, true), InlineData(JointTextKind.OpEd, true)]
+    public Task every_offered_button_succeeds_at_every_stage_and_in_every_role(JointTextKind kind, bool isLate) =>
+        PressingEveryOfferedButton.PressAll(gateway, kind, isLate, Enum.GetValues<TextStage>());
 }

@@ -253,7 +253,7 @@ public class SendingAFinishedText(RunningGateway gateway)
         {
             var lead = await gateway.CreateCentre();
             var party = await gateway.CreateCentre();
-            StagedJointText texts = new(gateway, new(lead), new(party)) { Kind = kind, LeadFinishes = true };
+            StagedJointText texts = new(gateway, new(lead), new(party)) { Kind = kind };
             return new(gateway, await texts.Create(stage), lead, party);
         }
 

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 public class SharingAResponseWithAProgram(RunningGateway gateway)
 {
     [Fact]
-    public async Task an_api_client_can_require_the_personal_data_review_and_a_partial_form_keeps_its_data()
+    public async Task findings_hold_a_programs_signing_and_a_partial_form_keeps_its_data()
     {
         await gateway.CreateCentre(); // The form asks about parties only if another centre exists.
         var centre = await gateway.CreateCentre();
@@ -34,13 +34,14 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
         await lead.Press("Slett for godt", ("hva", "ukjent"));
         Assert.Equal(422, lead.Status);
 
-        await program.Post($"{api}/response/freeze?requireReview=true", null).IsProblem(409, "response.findings_open");
-        await program.Post($"{api}/response/freeze", null).IsStatus(200);
+        await program
+            .Post($"{api}/response/signing?requireReview=false", null)
+            .IsProblem(409, "response.findings_open");
         await program.Post($"{api}/response/signing?requireReview=true", null).IsProblem(409, "response.findings_open");
         await lead.Open(page);
         await lead.Press("Be om signaturer");
         await lead.Press("Dette kan stå, gå videre");
-        Assert.Equal("frozen", (await program.Get($"{api}/response")).Text("state"));
+        Assert.Equal("drafting", (await program.Get($"{api}/response")).Text("state"));
         await lead.Press("Dette kan stå, gå videre");
         await lead.Open($"{page}/signer");
         await lead.Press("Gi svar", ("svar", "Sign"));

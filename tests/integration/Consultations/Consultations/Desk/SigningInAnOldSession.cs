@@ -42,7 +42,6 @@ public class SigningInAnOldSession(AgeingSessions gateway)
         };
         await api.Post($"{textPath}/open", null).IsStatus(200);
         await api.Post($"{textPath}/response", response).IsStatus(201);
-        await api.Post($"{textPath}/response/freeze", null).IsStatus(200);
         await api.Post($"{textPath}/response/signing", null).IsStatus(200);
 
         await leader.Open($"/desk/{centre}/svar/{id}/signer");

@@ -309,12 +309,12 @@ public class WritingJointTexts(RunningGateway gateway)
                 }
             )
             .IsStatus(201);
+        await gateway.Operator.Post($"{path}/response/reopen", new { reason = "Et utkast" }).IsStatus(200);
         return (id, path);
     }
 
     private async Task<Reply> Submit(string path, params (string Centre, string Verdict)[] verdicts)
     {
-        await gateway.Operator.Post($"{path}/response/freeze", null).IsStatus(200);
         await gateway.Operator.Post($"{path}/response/signing", null).IsStatus(200);
         object[] read =
         [

@@ -25,7 +25,7 @@ public class FollowingJointTextTasks(RunningGateway gateway)
     {
         await FollowFeedback();
         await FollowSigning();
-        await FollowTextWithStops();
+        await FollowWritingTogether();
         await FollowOralHearing();
 
         _follower.AssertAllFollowed("response", "consultation");
@@ -35,9 +35,9 @@ public class FollowingJointTextTasks(RunningGateway gateway)
     public async Task the_leads_signing_form_precedes_her_lists_and_follows_the_button_for_open_suggestions()
     {
         await Register(JointTextKind.Response);
-        await Begin(leadFinishes: true);
+        await Begin();
         await SuggestAnEnding();
-        await _grain.RequestSignatures(By(_lead), new ReplyDate(Day: null), default).Succeeds();
+        await _grain.RequestSignatures(By(_lead), new SigningRequest(Confirmed: []), default).Succeeds();
         using var lead = await Visitor.SignInAt(gateway, _lead, "leader");
 
         await lead.Follow(Example.Profile.Title);
@@ -52,7 +52,7 @@ public class FollowingJointTextTasks(RunningGateway gateway)
     {
         await Register(JointTextKind.Response);
         await _follower.Follow(_lead, WaitingTypes.Hearing, Example.Profile.Title);
-        await Begin(leadFinishes: true);
+        await Begin();
         await _follower.Follow(_party, WaitingTypes.Reading, "Avsnitt 1 ");
         await _follower.Follow(_lead, WaitingTypes.Signing, "0 av 1 har svart");
         await _grain.AddComment(By(_party), new NewComment(1, null, "Hva med bolig?"), default).Succeeds();
@@ -84,7 +84,7 @@ public class FollowingJointTextTasks(RunningGateway gateway)
 
     private async Task FollowSigning()
     {
-        await _grain.RequestSignatures(By(_lead), new ReplyDate(Day: null), default).Succeeds();
+        await _grain.RequestSignatures(By(_lead), new SigningRequest(Confirmed: []), default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Signature, "Hilsen oss");
         await _follower.Follow(_lead, WaitingTypes.Signature, "Avsnitt 1 ");
         await Answer(_lead, Verdict.Sign);
@@ -100,28 +100,27 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await _follower.Follow(_party, WaitingTypes.Sent, "sendt");
     }
 
-    private async Task FollowTextWithStops()
+    private async Task FollowWritingTogether()
     {
         await Register(JointTextKind.Response);
-        await Begin(leadFinishes: false);
+        await Begin();
         SectionText section = new("Til slutt", "", [new(_party)]);
         await _grain.WriteSection(By(_lead), 2, basedOn: 0, section, default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Section, "Her står det ikke noe ennå.");
         await _grain.WriteSection(By(_party), 2, basedOn: 1, section with { Text = "Vår tekst." }, default).Succeeds();
-        var replacement = section with { Text = "Ring 912 34 567.", Replaces = true };
+        var replacement = section with { Text = "En annen tekst.", Replaces = true };
         await _grain.WriteSection(By(_lead), 2, basedOn: 2, replacement, default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Replaced, _lead);
-        await _grain.FreezeDraft(By(_lead), default).Succeeds();
-        await _grain.RequestSignatures(By(_lead), new ReplyDate(Day: null), default).Succeeds();
+        await _grain.RequestSignatures(By(_lead), new SigningRequest(Confirmed: []), default).Succeeds();
         await Answer(_lead, Verdict.Sign);
-        await Answer(_party, Verdict.Sign);
-        await _follower.Follow(_lead, WaitingTypes.Findings, "912 34 567");
+        await Answer(_party, Verdict.Dissent, "Ring 912 34 567.");
+        await _follower.Follow(_party, WaitingTypes.Findings, "912 34 567");
     }
 
     private async Task FollowOralHearing()
     {
         await Register(JointTextKind.OralHearing);
-        await Begin(leadFinishes: true);
+        await Begin();
         await _grain.AbandonResponse(By(_lead), "Vi rekker det ikke.", default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.GivenUp, "Vi rekker det ikke.");
         await _grain.ReturnToDrafting(By(_lead), "Ny frist", default).Succeeds();
@@ -145,15 +144,13 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await _grain.Create(By(_lead), consultation, default).Succeeds();
     }
 
-    private async Task Begin(bool leadFinishes)
+    private async Task Begin()
     {
         Quorum quorum = new(1, [], IfMissed.SubmitForSigners);
         SectionText section = new("Vårt syn", letter, [new(_lead)]);
         NewResponse response = new(new(_lead), [new(_party)], "nb", quorum, HidesVerdicts: false, [section])
         {
-            OpensConsultation = true,
-            LeadFinishes = leadFinishes,
-            IsLeadsDraft = leadFinishes,
+            IsLeadsDraft = true,
         };
         await _grain.BeginResponse(By(_lead), response, default).Succeeds();
     }

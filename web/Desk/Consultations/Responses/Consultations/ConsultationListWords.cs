@@ -50,7 +50,6 @@ internal static class ConsultationListWords
             "Vil dere være med på et svar? Et av disse sentrene kan begynne:",
             "Vil de vere med på eit svar? Eitt av desse sentera kan byrje:",
             "To take part, ask one of these centres to start a response:"];
-        public string ChangeDates => words["Endre datoene", "Endre datoane", "Change dates"];
         public string NetworkOfText => words[
             "Hvilket nettverk skriver dere for?", "Kva nettverk skriv de for?", "Which network are you writing for?"];
         public string TextOfNoNetwork => words["Ikke noe nettverk", "Ikkje noko nettverk", "No network"];

@@ -22,11 +22,6 @@ internal static class SendingWords
             "Fann de ein feil, eller vil fleire svare? Opnar de teksten att, må de oppgi kontaktpersonen på nytt og lage ei ny fil. Svara står til de rettar noko.",
             "To fix a mistake or collect more signatures, reopen the text. You will need to enter the contact person again and generate a new file. Existing answers remain valid unless you edit the text."];
 
-        public string CorrectingNeedsLaterDeadline => words[
-            "Fristen er ute. For å arbeide videre må dere legge inn en senere frist.",
-            "Fristen er ute. For å arbeide vidare må de leggje inn ein seinare frist.",
-            "The deadline has passed. Extend it to continue working."];
-
         public string HeadingIsInFile => words[
             "Tittel, mottaker og saksnummer står i den ferdige fila. Teksten må åpnes igjen før dere kan rette dem.",
             "Tittel, mottakar og saksnummer står i den ferdige fila. Teksten må opnast att før de kan rette dei.",

@@ -44,26 +44,9 @@ public sealed record SectionModel(
     /// <summary>True for the only section of a text, if the letter does not print its title.</summary>
     public bool IsWholeText => Response.IsOneUntitledSection && Response.Sections[0].Number == SectionNumber;
 
-    /// <summary>True if the caller may choose who writes the section.</summary>
-    public bool CanChooseWriters =>
-        MayWrite && Response is { CallerLeads: true, Centres.Length: > 1, LeadFinishes: false };
-
     internal SectionModel WithForm(DeskContext at)
     {
-        var others = Response.Centres.Where(it => it != Response.Lead).Select(it => (it.Value, at.Site.NameOf(it)));
-        var writers = Field.Checkboxes(
-            "",
-            "skriver",
-            others,
-            (Section?.Section.Contributors ?? Response.Centres).Select(it => it.Value)
-        );
-        Form<SectionText> form = new(
-            new SectionText(
-                Section?.Section.Title ?? "",
-                Section?.Text,
-                Section is null && CanChooseWriters ? Response.Centres : null
-            )
-        )
+        Form<SectionText> form = new(new SectionText(Section?.Section.Title ?? "", Section?.Text, Contributors: null))
         {
             StoredVersion = Section?.Section.Version ?? 0,
             VersionFieldName = "fra-versjon",
@@ -75,18 +58,6 @@ public sealed record SectionModel(
                 {
                     Type = InputType.Editor,
                     TextLanguage = Response.Language,
-                }
-            )
-            .BeginFold(at.Words.WhoWrites)
-            .Add(CanChooseWriters ? writers : null, (text, request) =>
-                text with
-                {
-                    Contributors =
-                    [
-                        .. Response.Centres.Where(id =>
-                            id == Response.Lead || request.SubmittedFields["skriver"].Contains(id.Value)
-                        ),
-                    ],
                 }
             );
         return this with { Form = form };

@@ -7,7 +7,6 @@ internal static class SectionWords
 {
     extension(DeskWords words)
     {
-        public string EditJointText => words["Rett teksten", "Rett teksten", "Edit text"];
         public string EditWholeText => words["Endre hele teksten", "Endre heile teksten", "Edit the whole text"];
         public string EditWholeSection => words["Endre hele delen", "Endre heile delen", "Edit the whole section"];
         public string NothingWrittenYet => words[

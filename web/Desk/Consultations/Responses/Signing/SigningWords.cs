@@ -83,14 +83,6 @@ internal static class SigningWords
             "Et nei uten ord står som «Signerer ikke».",
             "Eit nei utan ord står som «Signerer ikkje».",
             "If you decline without giving a reason, the letter will say ‘Did not sign’."];
-        public string WordlessNoAbstains => words[
-            "Er dere uenige, må dere skrive hvorfor. Et nei uten ord står som «Avstår», under «Uten standpunkt».",
-            "Er de usamde, må de skrive kvifor. Eit nei utan ord står som «Avstår», under «Utan standpunkt».",
-            "To object, give a reason. Otherwise the letter will say ‘Abstained’, under ‘No position taken’."];
-        public string NoIsLeftOutBelowQuorum => words[
-            "Mangler noen av signaturene dere ble enige om, nevner teksten bare dem som sa ja.",
-            "Manglar nokre av signaturane de vart samde om, nemner teksten berre dei som sa ja.",
-            "If there are fewer signatures than agreed, only the signatories will be named."];
         public string WhatAnOpEdShows => words[
             "Sier dere ja, blir navnet på organisasjonen og forbeholdet offentlig sammen med kronikken. Et nei "
             + "ser bare de som er med, og de som drifter nettstedet.",

@@ -105,9 +105,7 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         var sections = ReadSections(request, profile, language);
         return new(request.Organisation, others, language, quorum, HidesVerdicts: false, sections)
         {
-            OpensConsultation = true,
             Change = NetworkAndTopicFields.ReadNetworkAndTopicChange(request, networks, others),
-            LeadFinishes = true,
             ReplyBy = ReplyDateField.Read(request),
             Message = CommentFields.ReadRequestMessage(request),
             IsLeadsDraft = sections is [{ Text.Length: > 0 }],
