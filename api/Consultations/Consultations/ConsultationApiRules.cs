@@ -310,7 +310,8 @@ internal static class ConsultationApiRules
             [ConsultationOperations.BeginSigning],
             """
             Returns `409 response.findings_open` while a section has a finding that no person has confirmed, because a
-            correction after signing needs new signatures.
+            correction after signing needs new signatures. The lead's staff have the task `response.findings` until
+            then.
             """
         );
 

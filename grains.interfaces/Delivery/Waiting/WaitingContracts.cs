@@ -252,7 +252,7 @@ public static class WaitingTypes
     /// <summary>Start sign-off of a joint response whose text is final.</summary>
     public const string Signing = "response.signing";
 
-    /// <summary>Review possible personal data in a joint response that has reached its quorum.</summary>
+    /// <summary>Review possible personal data that holds the signing or submission of a joint response.</summary>
     public const string Findings = "response.findings";
 
     /// <summary>Submit a joint response that has reached its quorum.</summary>

@@ -133,7 +133,8 @@ internal static class ConsultationRefusals
         "The text has more than 500 passages that may be personal data. Remove lists of people before you publish it.");
     public static Refusal FindingsOpen { get; } = new(
         RefusalKind.Conflict, "response.findings_open",
-        "A person has to confirm possible personal data first. `…/response/findings?confirmed=false` lists it.");
+        "A person has to confirm possible personal data first, at the desk or with a key of their own. "
+        + "They have the task `response.findings`, and `…/response/findings?confirmed=false` lists the passages.");
     public static Refusal FindingsInCorrection => FindingsOpen with
     {
         Detail = "The correction has new passages that may be personal data, and was not saved. Remove them, or let a "

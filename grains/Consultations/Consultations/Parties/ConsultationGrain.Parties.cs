@@ -1,4 +1,5 @@
 using NetworkBackend.Centres;
+using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Consultations;
 
@@ -145,7 +146,15 @@ internal sealed partial class ConsultationGrain : IConsultationParties
                 organisation,
                 cancellation
             );
-            steps = [.. steps.Select(since.WithCauseOfStep)];
+
+            // If a program wrote the draft, its findings are news to the lead's staff.
+            var isProgramsDraft = consultation.Response is { WaitsForReview: true, State: ResponseState.Drafting };
+            steps =
+            [
+                .. steps.Select(it =>
+                    isProgramsDraft && it.Type == WaitingTypes.Findings ? it : since.WithCauseOfStep(it)
+                ),
+            ];
         }
 
         return new ResponseSteps(steps)

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace NetworkBackend.Consultations;
 
 /// <summary>
@@ -10,6 +12,13 @@ internal sealed partial record JointResponse
     /// </summary>
     private bool AreSectionFindingsConfirmed =>
         CurrentSections.SelectMany(it => it.Findings).All(it => ConfirmedFindings.Contains(it.Id));
+
+    /// <summary>True if only unconfirmed findings keep the lead from asking the parties, or from finishing.</summary>
+    [JsonIgnore]
+    public bool IsHeldByFindings =>
+        State == ResponseState.Drafting
+            ? HasText && !AreSectionFindingsConfirmed
+            : NotReadyRefusal == ConsultationRefusals.FindingsOpen;
 
     /// <summary>A named person answers for each confirmation, so a key without a person cannot give one.</summary>
     public static bool MayConfirmFindings(Caller by) => by.Person is not null;

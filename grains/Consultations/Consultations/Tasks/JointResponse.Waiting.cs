@@ -54,7 +54,7 @@ internal sealed partial record JointResponse
             yield return StepForNotices(notices.Key, [.. notices], asker, deadline);
         }
 
-        if (PendingReviewers.Contains(organisation))
+        if (PendingReviewers.Contains(organisation) || (organisation == Lead && IsHeldByFindings))
         {
             yield return new(WaitingTypes.Findings, deadline);
         }

@@ -197,11 +197,13 @@ internal static class ResponseTasks
 
         if (response.IsUnderWay)
         {
-            var discussions = steps.Where(it => it is { Type: WaitingTypes.Discussion, Change: not null });
+            var open = steps.Where(it =>
+                it is { Type: WaitingTypes.Discussion, Change: not null } or { Type: WaitingTypes.Findings }
+            );
             return
             [
                 new(WaitingTypes.Finishing, jointText.ResponseReadyBy) { Change = response.ReminderCount + 1 },
-                .. discussions,
+                .. open,
             ];
         }
 

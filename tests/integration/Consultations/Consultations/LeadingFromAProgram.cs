@@ -85,7 +85,9 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         var begun = await Begin(text).IsStatus(201);
         Assert.Equal("drafting", begun.Text("state"));
         Assert.DoesNotContain("beginSigning", Allowed(begun));
-        await _lead.Post($"{Response}/signing", null).IsProblem(409, "response.findings_open");
+        var held = await _lead.Post($"{Response}/signing", null).IsProblem(409, "response.findings_open");
+        Assert.Contains("the task `response.findings`", held.Text("detail"), StringComparison.Ordinal);
+        Assert.Equal(["response.findings"], await TasksOf(_lead, _leadId));
 
         var finding = Assert.Single((await _lead.Get($"{Response}/findings")).Items).GetProperty("id");
         var person = await gateway.CreatePersonFor(_leadId, "editor");
@@ -216,9 +218,11 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
             .IsStatus(200);
     }
 
-    private async Task<IEnumerable<string>> TasksOfParty()
+    private Task<IEnumerable<string>> TasksOfParty() => TasksOf(_party, _partyId);
+
+    private static async Task<IEnumerable<string>> TasksOf(Client staff, string centre)
     {
-        var tasks = (await _party.Get($"/v1/centres/{_partyId}/waiting")).Items;
+        var tasks = (await staff.Get($"/v1/centres/{centre}/waiting")).Items;
         return tasks
             .Select(it => $"{it.GetProperty("type")}")
             .Where(it => it.StartsWith("response.", StringComparison.Ordinal));

@@ -1,5 +1,6 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.PersonalData;
+using NetworkBackend.Waiting;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -93,6 +94,35 @@ public class LookingForPersonalData
             "yes",
             OutcomeCode(signed.After(it => it.ConfirmFinding(WorkContext(Person(Kbt)), finding)).Submit())
         );
+    }
+
+    [Theory]
+    [InlineData("draft", WaitingTypes.Signing), InlineData("late", WaitingTypes.Finishing)]
+    [InlineData("statement", WaitingTypes.Finishing)]
+    public void the_lead_has_a_task_for_as_long_as_a_finding_holds_the_text(string stage, string nextTask)
+    {
+        var dissent = Signing.VerdictOf(Bikuben, Verdict.Dissent) with
+        {
+            Findings = KnownFindings(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+        };
+        var quorumOfOne = Sign(Begin(new(1, [], IfMissed.DoNotSubmit))).Signed(Kbt);
+        var held = stage switch
+        {
+            "draft" => found,
+            "late" => found.After(found.ApplyDueSteps(Deadline.AddDays(1))),
+            _ => quorumOfOne.After(quorumOfOne.Judge(dissent, Called)),
+        };
+
+        var confirmed = held.After(it =>
+            it.ConfirmFinding(WorkContext(Person(Kbt)), it.PersonalDataFindings.Single().Finding.Id)
+        );
+
+        Assert.Contains(WaitingTypes.Findings, TasksOfLead(held));
+        Assert.DoesNotContain(WaitingTypes.Findings, TasksOfLead(confirmed));
+        Assert.Contains(nextTask, TasksOfLead(confirmed));
+
+        static IEnumerable<string> TasksOfLead(Consultation jointText) =>
+            ResponseTasks.ForParty(jointText, Kbt, PartyDiscussion.None, Noon).Select(it => it.Type);
     }
 
     [Fact]
