@@ -90,7 +90,7 @@ internal static class ConsultationApiRules
             somebody answers, it also goes to the section's contributors, unless all parties are. On an amendment, it also
             goes to its author; on a paragraph, to those with an open amendment there. `waitsFor` names them until they
             reply or dismiss it. When somebody resolves a thread, its other writers get the task `response.decided`. A reply to
-            a resolved thread needs `reopen`.
+            a resolved thread reopens it.
 
             **With `to`**, a new thread waits for that party and the lead, and not for the section's contributors.
 

@@ -76,7 +76,7 @@ internal sealed record CommentRequest
     /// <summary>The one party that a new thread is addressed to. All parties can read it.</summary>
     public OrganisationId? To { get; init; }
 
-    /// <summary>With <c>thread</c>: true to open the thread again if it is resolved.</summary>
+    /// <summary>Has no effect: a reply always reopens a resolved thread.</summary>
     public bool Reopen { get; init; }
 
     /// <summary>True for a message from the lead to all parties.</summary>
@@ -91,7 +91,6 @@ internal sealed record CommentRequest
             Amendment = Amendment,
             Paragraph = Paragraph is null ? null : new(Paragraph.Version, Paragraph.Offset),
             Addressee = To,
-            ReopensThread = Reopen,
             IsToAll = ToAll,
             IsPartOfRequest = PartOfRequest,
         };

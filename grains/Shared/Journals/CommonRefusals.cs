@@ -45,7 +45,7 @@ internal static class CommonRefusals
         new(RefusalKind.Conflict, "organisation.id_taken",
             "Another organisation has this id, because centres and members share one id space. Choose another id."),
         new(RefusalKind.Conflict, "comment.no_open_thread",
-            "The section has no such thread, or the thread is resolved. Leave `thread` out to start a new one, or send `reopen` with your reply."),
+            "The section has no such thread, or somebody has just resolved it. Leave `thread` out to start a new one, or send your reply again."),
         new(RefusalKind.Conflict, "evaluation.answered",
             "This registration or code has been used already. Answers are anonymous, so they cannot be found or changed."),
         new(RefusalKind.Conflict, "staff.last_leader",

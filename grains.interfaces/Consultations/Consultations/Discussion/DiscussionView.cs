@@ -28,7 +28,7 @@ public sealed partial record ThreadView(
     ReviewedAmendment? Amendment
 )
 {
-    /// <summary>True if it is resolved, and the caller can reply with <see cref="NewComment.ReopensThread"/>.</summary>
+    /// <summary>True if it is resolved, and the caller can reply, which reopens it.</summary>
     [Id(0)]
     public bool CanReopen { get; init; }
 

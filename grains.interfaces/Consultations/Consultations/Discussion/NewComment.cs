@@ -35,10 +35,6 @@ public sealed partial record NewComment(int Section, int? Thread, string Text, b
     /// <summary>The one party that a new thread is addressed to. All parties can read it.</summary>
     [Id(6)]
     public OrganisationId? Addressee { get; init; }
-
-    /// <summary>True if a reply opens its thread again, should that be resolved.</summary>
-    [Id(7)]
-    public bool ReopensThread { get; init; }
 }
 
 /// <summary>A paragraph in one version of a section.</summary>

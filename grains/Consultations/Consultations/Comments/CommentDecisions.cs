@@ -135,7 +135,7 @@ internal sealed class CommentDecisions(Consultation jointText, Caller by, DateTi
             // The lead is not recorded, so that what waits for it passes to the next lead.
             To = thread.Subject is null ? [] : recipients.Remove(Response.Lead),
             ReadVersion = request.ReadVersion,
-            ReopensThread = request.ReopensThread && thread.IsResolved,
+            ReopensThread = thread.IsResolved,
         };
         return request is { ResolvesThread: true, Thread: { } number }
             ? added.Then(_ => Resolve(number, thread, recipients))

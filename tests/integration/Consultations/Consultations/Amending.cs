@@ -229,7 +229,7 @@ public class Amending
     }
 
     [Theory, OnDatabases]
-    public async Task comments_form_threads_and_a_resolved_thread_refuses_replies(DatabaseKind kind)
+    public async Task comments_form_threads_and_a_reply_reopens_a_resolved_thread(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
@@ -253,16 +253,14 @@ public class Amending
         Assert.NotNull((await consultation.ResolveThread(Does(centres[0]), 1, none)).Value!.Resolved);
         Assert.Equal(
             "comment.no_open_thread",
-            (await consultation.AddComment(Does(centres[2]), new NewComment(1, 1, "For sent"), none)).Refusal?.Code
-        );
-        Assert.Equal(
-            "comment.no_open_thread",
             (await consultation.ResolveThread(Does(centres[0]), 1, none)).Refusal?.Code
         );
-        Assert.Equal(
-            [1, 2],
-            (await consultation.Comments(Editor(centres[0]), 1, 0, 10, none)).Value!.Select(it => it.Id)
-        );
+
+        await consultation.AddComment(Does(centres[2]), new NewComment(1, 1, "En ting til"), none).Succeeds();
+
+        var comments = (await consultation.Comments(Editor(centres[0]), 1, 0, 10, none)).Value!;
+        Assert.Equal([1, 2, 3], comments.Select(it => it.Id));
+        Assert.Null(comments[0].Resolved);
     }
 
     private static async Task<IConsultationGrain> Begun(IGrainFactory grains, ConsultationId id)

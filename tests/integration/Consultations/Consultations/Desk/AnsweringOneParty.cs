@@ -91,14 +91,13 @@ public sealed class AnsweringOneParty(RunningGateway gateway)
 
         var asked = await lead.Post(comments, new { text = Question, to = west }).IsStatus(201);
         await other.Post($"{draft.ResponsePath}/comments/1/resolve", null).IsStatus(200);
-        await lead.Post(comments, new { text = "Hallo?", thread = 1 }).IsProblem(409, "comment.no_open_thread");
         await lead.Post(
                 comments,
                 new
                 {
                     text = "Hallo?",
                     thread = 1,
-                    reopen = true,
+                    reopen = false,
                 }
             )
             .IsStatus(201);

@@ -52,7 +52,6 @@ internal static class CommentFields
             Amendment = request.ReadNumber(Amendment),
             Paragraph = ParagraphKey.FindIn(request.ReadLine(Paragraph))?.Position,
             Addressee = OrganisationId.TryFrom(request.ReadLine(Addressee), out var party) ? party : null,
-            ReopensThread = true,
             IsToAll = request.PressedButton == DiscussionButtons.WriteToAll,
             ReadVersion = request.ReadNumber(ReadVersion),
             ShownRecipients = request.TickedOrganisations(Recipients),
