@@ -32,9 +32,7 @@ internal sealed class ConsultationCosts(Costing costing, string body)
         await costing.Measure("start signing", Sign);
         await costing.Measure("sign it", i => Judge(i, centres[0]));
         await costing.RunUnmeasured(i => Judge(i, centres[1]));
-        await costing.Measure("submit it as a document, with a joint update", i =>
-            Act(i, "kbt", "/response/submit", new { format = "docx", channel = "regjeringen.no" })
-        );
+        await costing.Measure("submit it as a document, with a joint update", SubmitAndSend);
         await costing.Measure("read the submission", i =>
             costing.Send(HttpMethod.Get, $"{_addresses[i]}/submission", null, null, null)
         );
@@ -104,6 +102,12 @@ internal sealed class ConsultationCosts(Costing costing, string body)
                 new { verdict = "sign", read = _read[number] }
             )
         ).Tag!;
+
+    private async Task SubmitAndSend(int number)
+    {
+        await Act(number, "kbt", "/response/submit", new { format = "docx", channel = "regjeringen.no" });
+        await costing.Send(HttpMethod.Patch, $"{_addresses[number]}/submission", "kbt", "*", new { sent = true });
+    }
 
     private async Task Act(int number, string by, string path, object? content = null) =>
         await costing.Send(HttpMethod.Post, _addresses[number] + path, by, null, content ?? new { });

@@ -180,12 +180,12 @@ internal static class ConsultationApiRules
         new(
             [ConsultationOperations.SubmitResponse],
             """
-            Stores the response permanently as a letter, and publishes it. The letter says who signed, with which
+            Stores the response as a letter. The letter says who signed, with which
             reservations or exceptions, and who dissented. To preview it, read `GET …/response/export.html`.
 
             The server sends nothing to the issuer. Download the letter with `GET …/submission/file`, and send it
-            yourself. Afterwards, you can record the receipt with `PATCH …/submission`. `GET /v1/submissions/{sha256}`
-            finds a submission by its file's hash.
+            yourself. Then mark it as sent with `PATCH …/submission` `{ sent: true }`. `GET /v1/submissions/{sha256}`
+            finds a sent letter by its file's hash.
             """
         );
 
@@ -229,11 +229,9 @@ internal static class ConsultationApiRules
         new(
             [ConsultationOperations.SubmitResponse, ConsultationOperations.ChangeSubmission],
             """
-            A response that is submitted with `unsent: true` is public at once. You complete the task to send it with
-            `PATCH …/submission` `{ sent: true }`.
-
-            **A file that was finished at the desk** is not public until it is sent. The response keeps its `state`, has
-            the file's hash in `fixedFile`, and gives the parties that file as `…/response/export.docx`.
+            **A letter is neither public nor announced until it is marked as sent**, whether a program or the desk made
+            it. Until then, the response keeps its `state` and has the file's hash in `fixedFile`, and the lead has the
+            task `response.sending`. An op-ed, and a past response that an operator imports, are published at once.
 
             - `{ sent: true }` submits that file, also after the deadline. The letter keeps its date, and the submission
               and its announcement get the time of this request. Send a receipt or a reference with `sent`, or
@@ -319,8 +317,8 @@ internal static class ConsultationApiRules
         new(
             [ConsultationOperations.GetSubmission, ConsultationOperations.GetSubmittedFile],
             """
-            A submitted response and its letter are public. While a file that was finished at the desk waits to be sent,
-            only the lead's editors with the permission `responses.submit` can read it here. The submission then has
+            A submitted response and its letter are public. While a finished file waits to be sent, only operators and
+            the lead's editors with the permission `responses.submit` can read it here. The submission then has
             `unsent: true`. Everybody else gets `404`.
             """
         );

@@ -125,10 +125,10 @@ internal static class ConsultationOperations
         "exportDocx", "Exports a joint response as .docx. Public after submission; before that, only for participating organisations.") with { Cost = 100 };
     public static Operation SubmitResponse { get; } = Operation.CreateWrite(
         "submitResponse",
-        "Fixes the submitted files of a joint response permanently, and publishes a joint update about it.", "responses.submit", 201).WithAccess(editorsOfLead);
+        "Makes the file of a joint response. It is published and announced when it is marked as sent.", "responses.submit", 201).WithAccess(editorsOfLead);
     public static Operation GetSubmission { get; } = Operation.CreateRead("getSubmission", "Returns a submission and its outcome.");
     public static Operation ChangeSubmission { get; } = Operation.CreateConditionalWrite(
-        "changeSubmission", "Changes details of how a response was sent and received.", "responses.submit").WithAccess(editorsOfLead);
+        "changeSubmission", "Marks a response as sent, or changes details of how it was sent and received.", "responses.submit").WithAccess(editorsOfLead);
     public static Operation GetSubmittedFile { get; } = Operation.CreateRead("getSubmittedFile", "Returns a submitted file, byte for byte.") with { Cost = 100 };
     public static Operation RecordOutcome { get; } = Operation.CreateConditionalWrite(
         "recordOutcome", "Records the outcome of a response, point by point.", "responses.submit").WithAccess(editorsOfLead);

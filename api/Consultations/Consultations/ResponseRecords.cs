@@ -385,7 +385,7 @@ internal sealed record JointResponseResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<FeedbackResponse>? Feedback { get; init; }
 
-    /// <summary>SHA-256 of the file that was finished at the desk, while it waits to be sent.</summary>
+    /// <summary>SHA-256 of the finished file, while it waits to be sent.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FileHash? FixedFile { get; init; }
 

@@ -37,7 +37,7 @@ internal sealed record SubmissionRequest
     public ResponseContactRecord? Contact { get; init; }
 
     /// <summary>
-    /// True if the file has yet to be sent to the issuer. The lead has a task until it says that it was <c>sent</c>.
+    /// Omit it: a letter is unsent until the lead says that it was <c>sent</c>. True makes an import wait too.
     /// </summary>
     public bool? Unsent { get; init; }
 
@@ -84,7 +84,7 @@ internal sealed record SubmissionPatch : IMergePatch
     /// <summary>True to erase all earlier channels, receipts, references and outcomes permanently.</summary>
     public bool? EraseEarlier { get; init; }
 
-    /// <summary>True if a file that was <c>unsent</c>, or finished at the desk, has been sent now.</summary>
+    /// <summary>True if the file has been sent now. That publishes and announces it.</summary>
     public bool? Sent { get; init; }
 
     public SubmissionChange ToChange(DateTimeOffset now) =>

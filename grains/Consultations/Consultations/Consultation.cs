@@ -166,7 +166,7 @@ internal sealed partial record Consultation
         {
             { } refusal => refusal,
             _ when newSubmission is null || !ReferenceEquals(this, madeOf) => ConsultationRefusals.ChangedMeanwhile,
-            _ when submission.OnlyFixesFile => new ResponseFileFixed(newSubmission),
+            _ when WaitsForSending(by, submission) => new ResponseFileFixed(newSubmission),
             _ => SubmissionEvents(newSubmission).ToImmutableArray(),
         };
 

@@ -3,6 +3,7 @@ using System.Net.Http.Headers;
 using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Activities;
+using NetworkBackend.Tests.Consultations;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Files;
 using NetworkBackend.Tests.Pictures;
@@ -311,9 +312,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
                 new { verdict = "sign", read = new[] { new { section = 1, hash } } }
             )
             .IsStatus(200);
-        _names["hash"] = (await leader.Post($"{path}/submit", new { channel = "regjeringen.no" }))
-            .IsStatus(201)
-            .Text("sha256");
+        _names["hash"] = (await leader.SubmitAndSend(path, new { channel = "regjeringen.no" })).Text("sha256");
     }
 
     /// <summary>

@@ -78,12 +78,12 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
             case TextStage.FileFixed:
                 await Reach(TextStage.WithSignature);
                 await Done(
-                    _grain.Submit(By(lead), Example.Finished with { OnlyFixesFile = Kind != JointTextKind.OpEd }, none)
+                    _grain.Submit(By(lead), Example.Finished with { IsUnsent = Kind != JointTextKind.OpEd }, none)
                 );
                 break;
             case TextStage.Submitted:
                 await Reach(TextStage.Ready);
-                await Done(_grain.Submit(By(lead), Example.Sent, none));
+                await Done(_grain.SubmitAndSend(By(lead), Example.Sent, none));
                 break;
             case TextStage.Abandoned:
                 await Reach(TextStage.Discussed);

@@ -1,4 +1,5 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Tests.Consultations;
 
 namespace NetworkBackend.Tests.Silo;
 
@@ -94,7 +95,11 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
         }
 
         var submission = (
-            await There.Submit(By(centres[0]), new(ResponseFormat.Markdown, "E-post", null, null, null, null), none)
+            await There.SubmitAndSend(
+                By(centres[0]),
+                new(ResponseFormat.Markdown, "E-post", null, null, null, null),
+                none
+            )
         ).Value!;
         await There
             .ChangeSubmission(By(centres[0]), submission.Revision, new(null, "Mottatt", null, null), none)

@@ -99,6 +99,11 @@ internal static partial class GoldenAnswers
                     continue;
                 }
 
+                if (audience == Operator && IsUnsentFileAt(address, answers))
+                {
+                    continue;
+                }
+
                 if (audience == Operator && address.EndsWith("/registrations", StringComparison.Ordinal))
                 {
                     RemoveErasureDatesOfErased(golden);
@@ -188,6 +193,12 @@ internal static partial class GoldenAnswers
             items.RemoveAll(it => (string?)it!["state"] is "applied" or "invited");
         }
     }
+
+    /// <summary>Releases before 0.15.0 did not show the operator a file that waited to be sent.</summary>
+    private static bool IsUnsentFileAt(string address, JsonObject answers) =>
+        address.Split("/submission") is [var consultation, ""]
+        && answers[$"{consultation}/response"]?["body"]?["fixedFile"] is not null
+        && (int?)answers[address]?["status"] == 404;
 
     private static HttpClient Client(Server server, string key, string audience)
     {

@@ -410,7 +410,12 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Send(
             HttpMethod.Patch,
             $"{path}/submission",
-            new { receipt = "Mottatt", publishedUrl = "https://example.org/17" }
+            new
+            {
+                sent = true,
+                receipt = "Mottatt",
+                publishedUrl = "https://example.org/17",
+            }
         );
         await Send(
             HttpMethod.Put,

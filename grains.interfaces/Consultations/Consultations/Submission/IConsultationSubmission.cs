@@ -5,9 +5,9 @@ namespace NetworkBackend.Consultations;
 public interface IConsultationSubmission : IGrainWithStringKey
 {
     /// <summary>
-    /// Submits the response and stores permanently the exact bytes, their hash, the time and the channel. A joint
-    /// update announces it once in the feeds of all signatories, also after a crash. A second submission gives
-    /// <c>response.is_submitted</c>.
+    /// Makes the file, and stores its exact bytes, their hash, the time and the channel. Once it is marked as sent, a
+    /// joint update announces it in the feeds of all signatories, also after a crash. An op-ed and an import are
+    /// announced at once.
     /// </summary>
     [Alias("submit")]
     Task<Outcome<SubmissionView>> Submit(Command command, NewSubmission submission, CancellationToken cancellation);

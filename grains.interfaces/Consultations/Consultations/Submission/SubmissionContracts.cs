@@ -73,7 +73,7 @@ public sealed partial record FoundPart(bool IsTitle, int From, int To, string Ex
 /// <summary>The request to submit a response.</summary>
 /// <param name="Format">The file format.</param>
 /// <param name="Channel">
-/// How it is sent, e.g. the authority's form or an e-mail address. With <see cref="OnlyFixesFile"/>, it can be empty.
+/// How it is sent, e.g. the authority's form or an e-mail address. With <see cref="IsUnsent"/>, it can be empty.
 /// </param>
 /// <param name="Receipt">The authority's receipt, if there is one yet.</param>
 /// <param name="Reference">The authority's reference for the response, if there is one yet.</param>
@@ -91,19 +91,15 @@ public sealed partial record NewSubmission(
     ResponseContact? Contact = null
 )
 {
-    /// <summary>True if a person sends the file afterwards. It is public at once all the same.</summary>
+    /// <summary>
+    /// True if the file has yet to be sent. That is assumed anyway, except for an op-ed and an operator's import.
+    /// </summary>
     [Id(0)]
     public bool IsUnsent { get; init; }
 
     /// <summary>The <see cref="FinishPreview.Digest"/> that the lead saw; null to accept the current one.</summary>
     [Id(1)]
     public string? Previewed { get; init; }
-
-    /// <summary>
-    /// True to fix the file, and publish nothing until <see cref="SubmissionChange.SentAt"/> confirms it.
-    /// </summary>
-    [Id(2)]
-    public bool OnlyFixesFile { get; init; }
 }
 
 /// <summary>

@@ -16,6 +16,16 @@ internal sealed partial record Consultation
     public Refusal? CheckCanReadSubmission(Caller by) =>
         Response.Submission is not null || IsSenderOfFixedFile(by) ? null : ConsultationRefusals.NotSubmitted;
 
+    /// <summary>
+    /// True if a submission only fixes the file, and nothing is public until the lead confirms that it was sent. An
+    /// op-ed is submitted once it is printed, and an operator imports what was sent long ago.
+    /// </summary>
+    public bool WaitsForSending(Caller by, NewSubmission submission)
+    {
+        var isImport = by.IsOperator && (submission.At is not null || LeftToOperator || Response.IsLeftToOperator);
+        return submission.IsUnsent || !(IsOpEd || isImport);
+    }
+
     /// <summary>No date refuses this, because the letter has left already.</summary>
     /// <param name="sentFile">The hash of the file that was sent; null for the current one.</param>
     /// <param name="now">The current time, which becomes that of the submission.</param>
@@ -68,7 +78,7 @@ internal sealed partial record Consultation
     }
 
     private bool IsSenderOfFixedFile(Caller by) =>
-        Response.FixedFile is not null && !by.IsOperator && by.MayEditFor(Response.Lead) && by.MaySubmitResponses();
+        Response.FixedFile is not null && by.MayEditFor(Response.Lead) && by.MaySubmitResponses();
 
     private Refusal? CheckCanConfirmSending(Caller by) =>
         Response.Submission is null ? Response.CheckIsLead(by) : Response.CheckCanChangeSubmission(by);

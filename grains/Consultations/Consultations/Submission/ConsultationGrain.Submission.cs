@@ -29,7 +29,15 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
             var before = Committed;
             var at = submission.At?.ToUniversalTime() ?? Clock.Now();
             var sentSubmission = before.CheckCanSubmit(command.By, submission, Clock.Now()) is null
-                ? await RenderSubmission(before, submission, at, cancellation)
+                ? await RenderSubmission(
+                    before,
+                    submission with
+                    {
+                        IsUnsent = before.WaitsForSending(command.By, submission),
+                    },
+                    at,
+                    cancellation
+                )
                 : null;
             var recorded = await Record(
                 command,
@@ -177,7 +185,7 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
         var storedText = ResponseFiles.EncodeForStorage(file);
         var (facts, lines) = ResponseTexts.PrepareSubmissionDetails(
             new SubmissionChange(submission.Channel, submission.Receipt, submission.Reference, submission.PublishedUrl),
-            isSalted: submission.OnlyFixesFile
+            isSalted: submission.IsUnsent
         );
         SubmissionDetailHashes sending = new(
             facts.Channel!,
@@ -187,7 +195,7 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
             sender.Hash
         )
         {
-            IsUnsent = submission.IsUnsent || submission.OnlyFixesFile,
+            IsUnsent = submission.IsUnsent,
         };
         Submission rendered = new(
             submission.Format,

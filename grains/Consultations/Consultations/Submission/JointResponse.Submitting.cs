@@ -252,13 +252,12 @@ internal sealed partial record JointResponse
 
     private Refusal? CheckInput(NewSubmission request)
     {
-        var channel = request is { OnlyFixesFile: true, Channel: "" } ? null : request.Channel;
+        var channel = request is { IsUnsent: true, Channel: "" } ? null : request.Channel;
         SubmissionChange details = new(channel, request.Receipt, request.Reference, request.PublishedUrl);
         return CheckInput(details) switch
         {
             { } invalid => invalid,
-            _ when (request.IsUnsent || request.OnlyFixesFile) && Kind == JointTextKind.OpEd =>
-                ConsultationRefusals.NotPrinted,
+            _ when request.IsUnsent && Kind == JointTextKind.OpEd => ConsultationRefusals.NotPrinted,
             _ when request.Contact is { } contact => ResponseContactFields.All.Check(contact),
             _ => null,
         };

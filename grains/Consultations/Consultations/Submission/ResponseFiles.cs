@@ -13,7 +13,7 @@ namespace NetworkBackend.Consultations;
 /// <para>A centre must be able to prove years later which file it sent to an authority, even if the server formats
 /// letters differently by then. The server therefore stores the file's exact bytes in the same way as an erasable text,
 /// and records their SHA-256 in the event log.</para>
-/// <para>At the desk, the lead first generates the final file, and later confirms that it was sent. The file becomes
+/// <para>The lead first generates the final file, and later confirms that it was sent. The file becomes
 /// public only with that confirmation, so the lead can proofread it and still correct a mistake. Between the two steps,
 /// the API reports the file in the field <c>fixedFile</c> and leaves <c>state</c> unchanged, because existing clients
 /// would not understand a new state. If the database is restored from a backup made between the two steps, the desk

@@ -2,6 +2,7 @@ using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Silo.Storage.Schema;
 using NetworkBackend.Tests.Agendas;
+using NetworkBackend.Tests.Consultations;
 using NetworkBackend.Tests.Restores;
 
 namespace NetworkBackend.Tests.SiteSearch;
@@ -22,7 +23,7 @@ public class FindingAResponsesText
         var response = await WriteAndSign(server);
         await AssertNotFound(server);
 
-        await server.Do("POST", $"{response}/submit", new { channel = "post", format = "html" });
+        await server.Gateway.Operator.SubmitAndSend(response, new { channel = "post", format = "html" });
         await AssertFound(server);
 
         await RemoveTermsAndMigrate(server);
@@ -58,7 +59,7 @@ public class FindingAResponsesText
         await GiveVerdict(server, response, dissenting, "dissent", "Vi frykter skjemavelde.");
         Assert.Empty(await FindWords(server));
 
-        await server.Do("POST", $"{response}/submit", new { channel = "post", format = "html" });
+        await server.Gateway.Operator.SubmitAndSend(response, new { channel = "post", format = "html" });
         await RecordOutcome(server, response, "Gratis parkering");
         await RecordOutcome(server, response, "Gratis tannlege");
         Assert.Equal(["ferjerabatt", "skjemavelde", "tannlege"], await FindWords(server));

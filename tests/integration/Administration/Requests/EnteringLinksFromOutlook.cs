@@ -1,3 +1,4 @@
+using NetworkBackend.Tests.Consultations;
 using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Requests;
@@ -87,7 +88,7 @@ public class EnteringLinksFromOutlook(RunningGateway gateway)
             .IsStatus(201);
         var read = new[] { new { section = 1, hash = (await program.Get($"{path}/sections/1")).Text("hash") } };
         await program.Put($"{path}/verdicts/{centre}", new { verdict = "sign", read }).IsStatus(200);
-        Assert.InRange((await program.Post($"{path}/submit", new { channel = "e-post" })).Status, 200, 201);
+        await program.SubmitAndSend(path, new { channel = "e-post" });
         return id;
     }
 

@@ -55,6 +55,27 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         Assert.Contains("submitResponse", Allowed(await Answer(_lead, _leadId, "sign")));
     }
 
+    [Theory, InlineData(null), InlineData(false), InlineData(true)]
+    public async Task a_programs_letter_is_announced_only_when_it_is_marked_as_sent(bool? unsent)
+    {
+        await Begin(Draft);
+        await Answer(_lead, _leadId, "sign");
+        object request = unsent is null ? new { channel = "post" } : new { channel = "post", unsent };
+
+        var made = await _lead.Post($"{Response}/submit", request).IsStatus(201);
+
+        var announcement = $"/v1/updates/{made.Text("update")}";
+        await gateway.Public.Get(announcement).IsStatus(404);
+        await gateway.Public.Get($"{_consultation}/submission").IsStatus(404);
+        Assert.Equal(["response.sending"], await TasksOf(_lead, _leadId));
+
+        await _lead.Patch($"{_consultation}/submission", new { sent = true }, ("If-Match", made.Tag!)).IsStatus(200);
+
+        await Tests.Waiting.Until(async () => (await gateway.Public.Get(announcement)).Status == 200);
+        Assert.Equal(made.Text("sha256"), (await gateway.Public.Get($"{_consultation}/submission")).Text("sha256"));
+        Assert.Empty(await TasksOf(_lead, _leadId));
+    }
+
     [Fact]
     public async Task asking_for_a_timetable_gets_422_with_advice()
     {
@@ -135,7 +156,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         await Begin(Draft, kind);
         await Answer(_lead, _leadId, "sign");
         await Answer(_party, _partyId, verdict, statement, except);
-        await _lead.Post($"{Response}/submit", new { channel = "post", format = "html" }).IsStatus(201);
+        await _lead.SubmitAndSend(Response, new { channel = "post", format = "html" });
 
         Assert.Equal(isPrinted, await Shows($"{_consultation}/submission/file", statement));
         Assert.Equal(isPrinted, await Shows($"{_consultation}/submission", statement));

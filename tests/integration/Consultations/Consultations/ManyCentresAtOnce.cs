@@ -195,7 +195,7 @@ public class ManyCentresAtOnce
         }
 
         return (
-            await consultation.Submit(
+            await consultation.SubmitAndSend(
                 Does(Leader(centres[0])),
                 new(ResponseFormat.Markdown, "E-post", null, null, null, null),
                 none

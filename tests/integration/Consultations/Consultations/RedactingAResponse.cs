@@ -152,7 +152,7 @@ public class RedactingAResponse
             ).Verdicts;
             Assert.Equal("Vi er uenige.\n", verdicts[1].Text);
             var submission = Done(
-                await consultation.Submit(
+                await consultation.SubmitAndSend(
                     Does(kbt),
                     new(ResponseFormat.Markdown, "regjeringen.no", null, null, null, null),
                     none

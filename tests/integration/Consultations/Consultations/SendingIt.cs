@@ -45,9 +45,9 @@ public class SendingIt
                 (await grain.Export(Editor(sagatun), ResponseFormat.Markdown, none)).Refusal?.Code
             );
 
-            submission = (await grain.Submit(Does(kbt), sent, none)).Value!;
+            submission = (await grain.SubmitAndSend(Does(kbt), sent, none)).Value!;
             markdown = (await grain.Export(Caller.Public, ResponseFormat.Markdown, none)).Value!;
-            Assert.Equal("response.is_submitted", (await grain.Submit(Does(kbt), sent, none)).Refusal?.Code);
+            Assert.Equal("response.is_submitted", (await grain.SubmitAndSend(Does(kbt), sent, none)).Refusal?.Code);
             await AssertAnnounced(silo.Grains, submission);
         }
 
@@ -83,7 +83,7 @@ public class SendingIt
         await using var silo = await SiloHost.Start(database);
         await Ready(silo.Grains);
         var grain = silo.Grains.Consultation(id);
-        await grain.Submit(Does(kbt), sent with { Format = ResponseFormat.Markdown }, none).Succeeds();
+        await grain.SubmitAndSend(Does(kbt), sent with { Format = ResponseFormat.Markdown }, none).Succeeds();
         var text = Encoding.UTF8.GetString((await grain.SubmittedFile(Caller.Public, none)).Value!.Content.AsSpan());
         foreach (var section in (await grain.Response(Editor(kbt), none)).Value!.Sections)
         {
@@ -110,12 +110,14 @@ public class SendingIt
             Enumerable
                 .Range(0, 12)
                 .Select(i =>
-                    silo.Grains.Consultation(id).Submit(Does(kbt), sent with { Format = formats[i % 3] }, none)
+                    silo.Grains.Consultation(id).SubmitAndSend(Does(kbt), sent with { Format = formats[i % 3] }, none)
                 )
         );
 
         var submission = Assert.Single(outcomes, it => it.Succeeded).Value!;
-        Assert.All(outcomes.Where(it => !it.Succeeded), it => Assert.Equal("response.is_submitted", it.Refusal!.Code));
+        Assert.All(outcomes.Where(it => !it.Succeeded), it =>
+            Assert.Matches("^response.(file_fixed|is_submitted)$", it.Refusal!.Code)
+        );
         Assert.Equal(submission.Hash, (await silo.Grains.Consultation(id).Submission(Caller.Public, none)).Value!.Hash);
         Assert.Single(
             await silo.Get<IReadModel>()
@@ -163,7 +165,14 @@ public class SendingIt
             .Succeeds();
 
         var submitted = (
-            await grain.Submit(new(Caller.System, "submit", ""), sent with { Format = ResponseFormat.Docx }, none)
+            await grain.SubmitAndSend(
+                new(Caller.System, "submit", ""),
+                sent with
+                {
+                    Format = ResponseFormat.Docx,
+                },
+                none
+            )
         ).Value!;
         Assert.Equal([bikuben, varres], submitted.Signatories.Select(it => it.Centre));
         foreach (var format in Enum.GetValues<ResponseFormat>())
@@ -214,13 +223,13 @@ public class SendingIt
         var before = sent with { At = new(2025, 1, 2, 12, 0, 0, TimeSpan.Zero) };
         Assert.Equal(
             "consultation.backdating_not_allowed",
-            (await grain.Submit(Does(kbt), before, none)).Refusal?.Code
+            (await grain.SubmitAndSend(Does(kbt), before, none)).Refusal?.Code
         );
         Assert.Equal(
             "consultation.not_yet",
-            (await grain.Submit(ByOperator(), before with { At = now.AddDays(1) }, none)).Refusal?.Code
+            (await grain.SubmitAndSend(ByOperator(), before with { At = now.AddDays(1) }, none)).Refusal?.Code
         );
-        await AssertAnnounced(silo.Grains, (await grain.Submit(ByOperator(), before, none)).Value!);
+        await AssertAnnounced(silo.Grains, (await grain.SubmitAndSend(ByOperator(), before, none)).Value!);
     }
 
     [Theory, OnDatabases]
@@ -229,7 +238,7 @@ public class SendingIt
         await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Ready(silo.Grains);
-        await silo.Grains.Consultation(id).Submit(Does(kbt), sent, none).Succeeds();
+        await silo.Grains.Consultation(id).SubmitAndSend(Does(kbt), sent, none).Succeeds();
         var all = (await silo.Grains.CentreQueries.Notices(Editor(bikuben), bikuben, null, 100, none)).Value;
         Assert.Equal(
             ["response.begun", "response.signing", "response.ready", "response.submitted"],

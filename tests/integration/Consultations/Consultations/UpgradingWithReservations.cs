@@ -73,7 +73,7 @@ public sealed class UpgradingWithReservations
         }
 
         await client.Put($"{response}/verdicts/{lead}", new { verdict = "sign", read }).IsStatus(200);
-        await client.Post($"{response}/submit", new { channel = "post", format = "html" }).IsStatus(201);
+        await client.SubmitAndSend(response, new { channel = "post", format = "html" });
     }
 
     private static Task<bool> MigrateAgain(IDatabase database) =>

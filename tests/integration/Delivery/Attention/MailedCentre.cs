@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Tests.Consultations;
 using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Attention;
@@ -142,5 +143,5 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
     }
 
     public Task Submit(string response) =>
-        SendAndWaitForMail(it => it.Post($"{response}/submit", new { channel = "post", format = "html" }));
+        SendAndWaitForMail(it => it.SubmitAndSend(response, new { channel = "post", format = "html" }));
 }

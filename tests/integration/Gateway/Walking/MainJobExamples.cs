@@ -53,7 +53,6 @@ internal sealed class MainJobExamples(RunningGateway gateway, RecordedExamples e
         {
             lead = owner,
             centres = new[] { invited },
-            leadFinishes = true,
             sections,
         };
         var response = await Call("beginResponse", $"{consultation}/response", draft);
@@ -68,6 +67,7 @@ internal sealed class MainJobExamples(RunningGateway gateway, RecordedExamples e
 
         await Call("submitResponse", $"{consultation}/response/submit", new { channel = "helsedirektoratet.no" });
         await Call("getSubmittedFile", $"{consultation}/submission/file", body: null);
+        await Call("changeSubmission", $"{consultation}/submission", new { sent = true });
     }
 
     private async Task OrganiseActivity()
@@ -95,12 +95,13 @@ internal sealed class MainJobExamples(RunningGateway gateway, RecordedExamples e
     {
         var editor = await gateway.IssueKeyFor(centre ?? owner, "editor");
         var operation = gateway.Description.Operations.Single(it => it.Name == name);
-        var needsVersion = name is "putUpdateText" or "reshapeActivity";
+        var needsVersion = name is "putUpdateText" or "reshapeActivity" or "changeSubmission";
         (string, string)[] headers = needsVersion ? [IfMatch.Any] : [];
         var reply = operation.Method switch
         {
             "GET" => await editor.Get(path),
             "PUT" => await editor.Put(path, body, headers),
+            "PATCH" => await editor.Patch(path, body!, headers),
             _ => await editor.Post(path, body, headers),
         };
         Assert.InRange(reply.Status, 200, 201);

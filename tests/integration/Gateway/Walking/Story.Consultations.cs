@@ -277,6 +277,7 @@ internal sealed partial class Story
                 reference = "26/1234-17",
             }
         );
+        await leader.Patch($"{itemPath}/submission", new { sent = true }, IfMatch.Any).IsStatus(200);
         var published = new
         {
             receipt = "Mottatt 26.05. kl. 14.02",

@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Tests.Consultations;
 
 namespace NetworkBackend.Tests.Updates;
 
@@ -72,11 +73,8 @@ internal static class AnnouncedSources
         }
 
         await gateway.Operator.Put($"{path}/verdicts/{signer}", new { verdict = "sign", read }).IsStatus(200);
-        var submitted = await gateway.Operator.Post(
-            $"{path}/submit",
-            new { format = "markdown", channel = "På trykk" }
-        );
-        return (id, await WaitForUpdate(gateway, submitted.IsStatus(201).Text("update")));
+        var submitted = await gateway.Operator.SubmitAndSend(path, new { format = "markdown", channel = "På trykk" });
+        return (id, await WaitForUpdate(gateway, submitted.Text("update")));
     }
 
     public static async Task<string> WaitForUpdate(RunningGateway gateway, string update)

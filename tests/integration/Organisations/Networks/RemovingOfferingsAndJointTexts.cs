@@ -1,3 +1,4 @@
+using NetworkBackend.Tests.Consultations;
 using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Networks;
@@ -128,7 +129,7 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
         var signature = new { verdict = "sign", read = new[] { new { section = 1, hash } } };
         await member.Put($"{responsePath}/verdicts/{network.Member}", signature).IsStatus(200);
         await lead.Put($"{responsePath}/verdicts/{network.Centre}", signature).IsStatus(200);
-        await lead.Post($"{responsePath}/submit", new { format = "docx", channel = "e-post" }).IsStatus(201);
+        await lead.SubmitAndSend(responsePath, new { format = "docx", channel = "e-post" });
         return id;
     }
 }

@@ -3,6 +3,7 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
 using NetworkBackend.Pictures;
 using NetworkBackend.Recommendations;
+using NetworkBackend.Tests.Consultations;
 using NetworkBackend.Tests.Files;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
@@ -219,7 +220,7 @@ internal sealed partial class MarkedStory
         await AssertSucceeded(consultation.GiveVerdict(By(), Sagatun, signed, default));
         var contact = markers.Fill(ResponseContactFields.All, new ResponseContact(null, null, null));
         await AssertSucceeded(
-            consultation.Submit(
+            consultation.SubmitAndSend(
                 By(),
                 new(
                     ResponseFormat.Markdown,

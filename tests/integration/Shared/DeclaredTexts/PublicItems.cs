@@ -2,6 +2,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Offerings;
+using NetworkBackend.Tests.Consultations;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Updates;
 using NetworkBackend.Weekly;
@@ -134,7 +135,7 @@ internal sealed class PublicItems(IGrainFactory grains, Markers markers, SetCloc
         GivenVerdict signed = new(Verdict.Sign, [], null, [new(1, section.Section.Hash)]);
         await AssertSucceeded(consultation.GiveVerdict(By, Sagatun, signed, default));
         NewSubmission submission = new(ResponseFormat.Markdown, "E-post", null, null, null, null, null);
-        await AssertSucceeded(consultation.Submit(By, submission, default));
+        await AssertSucceeded(consultation.SubmitAndSend(By, submission, default));
         var receipt = Fill(SubmissionChangeFields.All, new SubmissionChange("", null, null, null), "submitted");
         await AssertSucceeded(consultation.ChangeSubmission(By, null, receipt, default));
     }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using NetworkBackend.Tests.Consultations;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Selections;
@@ -306,11 +307,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
             .IsStatus(200);
         if (isSubmitted)
         {
-            Assert.InRange(
-                (await leader.Post($"{responsePath}/submit", new { format = "html", channel = "post" })).Status,
-                200,
-                201
-            );
+            await leader.SubmitAndSend(responsePath, new { format = "html", channel = "post" });
             Items.Add(new("responses", id, Today));
             Note(
                 Items[^1],

@@ -30,7 +30,7 @@ internal static class Example
     public static readonly NewSubmission Sent = new(ResponseFormat.Docx, "regjeringen.no", null, null, null, null);
     public static readonly NewSubmission Finished = Sent with
     {
-        OnlyFixesFile = true,
+        IsUnsent = true,
         Contact = new("Gunnvor Li", null, null),
     };
     public static readonly ResponseFindings Findings = new(new TestKey());
@@ -153,14 +153,14 @@ internal static class Example
             new("regjeringen.no", null, null, null)
         );
 
-    public static Decision<ConsultationEvent> Submit(this Consultation consultation, DateTimeOffset? now = null) =>
-        consultation.Submit(
-            Editor(consultation.Response.Lead),
-            Sent,
-            consultation,
-            consultation.BuildSubmission(),
-            now ?? Noon
-        );
+    /// <summary>Makes the file, and marks it as sent.</summary>
+    public static Decision<ConsultationEvent> Submit(this Consultation consultation, DateTimeOffset? now = null)
+    {
+        var lead = Editor(consultation.Response.Lead);
+        return consultation
+            .Submit(lead, Sent, consultation, consultation.BuildSubmission(), now ?? Noon)
+            .Then(events => consultation.With(events).ConfirmFileWasSent(lead, sentFile: null, now ?? Noon));
+    }
 
     public static Decision<ConsultationEvent> FixFile(this Consultation consultation, DateTimeOffset? now = null) =>
         consultation.Submit(

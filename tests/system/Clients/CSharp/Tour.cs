@@ -289,6 +289,7 @@ await Done(Sign(await Newsroom("sagatun", KeyRole.Leader), "sagatun", hash));
 
 // What was sent is known by its hash.
 await Done(consultation.Response.Submit.PostAsync(new() { Channel = "regjeringen.no", Format = ResponseFormat.Docx }));
+await Done(consultation.Submission.PatchAsync(new() { Sent = true }, With("If-Match", "*")));
 var file = await Done(everybody.V1.Consultations[hearing.Id!].Submission.File.GetAsync());
 var sent = await everybody.V1.Submissions[Convert.ToHexStringLower(await SHA256.HashDataAsync(file))].GetAsync();
 Say(sent!.Signatories!.Count);

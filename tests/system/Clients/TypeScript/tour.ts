@@ -223,6 +223,7 @@ await done(sign(await newsroom("sagatun", "leader"), "sagatun", hash));
 
 // What was sent is known by its hash.
 await done(kbt.POST("/v1/consultations/{id}/response/submit", { params: on, body: { channel: "regjeringen.no", format: "docx" } }));
+await done(kbt.PATCH("/v1/consultations/{id}/submission", { params: { ...on, header: { "If-Match": "*" } }, body: { sent: true } }));
 const file = await done(everybody.GET("/v1/consultations/{id}/submission/file", { params: on, parseAs: "arrayBuffer" }));
 const sha256 = createHash("sha256").update(new Uint8Array(file.it)).digest("hex");
 say((await answer(everybody.GET("/v1/submissions/{sha256}", { params: { path: { sha256 } } }))).it.signatories.length);

@@ -62,17 +62,17 @@ public class DyingInTheMiddleOfASubmission
         )
         {
             using var by = dying.CreateClient(there.Key);
-            await dying.SendAndWaitForCrash(() => Submit(by, there.Address));
+            await dying.SendAndWaitForCrash(() => MarkAsSent(by, there.Address));
         }
 
         await using var next = await Server.StartOn(database);
         using var again = next.CreateClient(there.Key);
-        var before = await again.GetAsync($"{there.Address}/submission");
+        var before = await next.Client.GetAsync($"{there.Address}/submission");
         Assert.Equal(
             place is "after-commit" or "before-tell" or "after-tell" ? HttpStatusCode.OK : HttpStatusCode.NotFound,
             before.StatusCode
         );
-        var answer = await Json(await Submit(again, there.Address));
+        var answer = await Json(await MarkAsSent(again, there.Address));
         if (before.IsSuccessStatusCode)
         {
             Assert.Equal(
@@ -165,18 +165,19 @@ public class DyingInTheMiddleOfASubmission
             ).EnsureSuccessStatusCode();
         }
 
+        await Posted(kbt, $"{path}/response/submit", sent);
         return (keys["kbt"], path);
     }
 
-    private static async Task<HttpResponseMessage> Submit(HttpClient by, string path)
+    private static async Task<HttpResponseMessage> MarkAsSent(HttpClient by, string path)
     {
-        using HttpRequestMessage request = new(HttpMethod.Post, $"{path}/response/submit")
+        using HttpRequestMessage request = new(HttpMethod.Patch, $"{path}/submission")
         {
-            Content = JsonContent.Create(sent),
-            Headers = { { "Idempotency-Key", "submit-1" } },
+            Content = JsonContent.Create(new { sent = true }),
+            Headers = { { "Idempotency-Key", "submit-1" }, { "If-Match", "*" } },
         };
         var answer = await by.SendAsync(request);
-        Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         return answer;
     }
 

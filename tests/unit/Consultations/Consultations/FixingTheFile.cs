@@ -65,6 +65,30 @@ public class FixingTheFile
         Assert.Equal("response.is_submitted", OutcomeCode(sent.Response.DiscardFile(lead, nextYear)));
     }
 
+    [Theory]
+    [InlineData("lead", false), InlineData("operator", false), InlineData("unsent import", false)]
+    [InlineData("op-ed", true), InlineData("backdated", true), InlineData("past consultation", true)]
+    public void only_an_op_ed_or_an_import_is_public_before_it_is_marked_as_sent(string submitter, bool isPublic)
+    {
+        var jointText = submitter switch
+        {
+            "op-ed" => signed with { Profile = Profile with { Kind = JointTextKind.OpEd } },
+            "past consultation" => signed with { LeftToOperator = true },
+            _ => signed,
+        };
+        var by = submitter is "lead" or "op-ed" ? lead : Caller.System;
+        var request = Sent with
+        {
+            At = submitter is "backdated" or "unsent import" ? Noon : null,
+            IsUnsent = submitter == "unsent import",
+        };
+
+        var after = jointText.After(jointText.Submit(by, request, jointText, jointText.BuildSubmission(), Noon));
+
+        Assert.Equal(isPublic, SubmissionOutbox.OutboxMessageForChange(jointText, after) is not null);
+        Assert.Equal(isPublic, after.Response.FixedFile is null);
+    }
+
     [Fact]
     public void only_the_lead_can_confirm_sending_and_only_of_the_current_file()
     {

@@ -303,7 +303,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                     contact
                 )
                 {
-                    OnlyFixesFile = profile.Kind != JointTextKind.OpEd,
+                    IsUnsent = profile.Kind != JointTextKind.OpEd,
                     Previewed = request.ReadLineOrNull("sett"),
                 };
                 return (await grain.Submit(request.CreateCommand(), submission, cancellation)).Refusal;

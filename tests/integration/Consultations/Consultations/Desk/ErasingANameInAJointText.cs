@@ -221,9 +221,8 @@ public class ErasingANameInAJointText(RunningGateway shared)
             telephone = "91 23 45 67",
             email = "siri@privat.example",
         };
-        await Post(
-            _lead,
-            "submit",
+        await _lead.SubmitAndSend(
+            Response,
             new
             {
                 channel = $"Med Siri {_name}",

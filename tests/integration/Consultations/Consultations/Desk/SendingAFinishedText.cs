@@ -188,7 +188,7 @@ public class SendingAFinishedText(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task only_the_leads_keys_with_the_submit_scope_can_read_an_unsent_file()
+    public async Task only_operators_and_the_leads_keys_with_the_submit_scope_can_read_an_unsent_file()
     {
         var text = await Staged.On(gateway, TextStage.FileFixed);
         var path = $"{text.Api}/submission";
@@ -196,10 +196,10 @@ public class SendingAFinishedText(RunningGateway gateway)
         var unsent = await program.Get(path).IsStatus(200);
         var file = await program.Get($"{path}/file").IsStatus(200);
         Assert.True(unsent.Json.GetProperty("unsent").GetBoolean());
+        await gateway.Operator.Get(path).IsStatus(200);
         Client[] others =
         [
             gateway.Public,
-            gateway.Operator,
             await gateway.IssueKeyFor(text.Party, "leader"),
             await gateway.IssueKeyFor(text.Lead, "reader"),
             await gateway.IssueKeyFor(text.Lead, "editor", "responses.read", "responses.write"),

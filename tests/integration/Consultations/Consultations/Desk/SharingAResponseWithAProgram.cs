@@ -51,18 +51,18 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
             format = "html",
             channel = "E-post",
             publishedUrl = "https://example.org/svar",
-            unsent = true,
         };
         await program.Post($"{api}/response/submit", submission).IsStatus(201);
+        await lead.Open(page);
+        Assert.NotNull(lead.Page.QuerySelector("[value=sendt]"));
+        await program.Patch($"{api}/submission", new { sent = true }, IfMatch.Any).IsStatus(200);
         await lead.Open(page);
         await lead.Press(
             "Lagre",
             ("punkt-0", "Mindre tvang"),
             ("utfall-0", lead.Page.QuerySelector("[name=utfall-0]")!.GetAttribute("value"))
         );
-        await lead.Press("Vi har sendt svaret", ("knapp", null));
-        Assert.NotNull(lead.Page.QuerySelector("[value=sendt]"));
-        var sent = await program.Patch($"{api}/submission", new { sent = true }, IfMatch.Any).IsStatus(200);
+        var sent = await program.Get($"{api}/submission");
         Assert.Equal(
             (submission.publishedUrl, 1),
             (sent.Text("publishedUrl"), sent.Json.GetProperty("outcome").GetArrayLength())

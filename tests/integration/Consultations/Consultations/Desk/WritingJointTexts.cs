@@ -326,8 +326,9 @@ public class WritingJointTexts(RunningGateway gateway)
             await gateway.Operator.Put($"{path}/response/verdicts/{centre}", given).IsStatus(200);
         }
 
-        return await gateway
-            .Operator.Post($"{path}/response/submit", new { format = "markdown", channel = "E-post" })
-            .IsStatus(201);
+        return await gateway.Operator.SubmitAndSend(
+            $"{path}/response",
+            new { format = "markdown", channel = "E-post" }
+        );
     }
 }

@@ -92,7 +92,7 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await Answer(_party, Verdict.Dissent, "Loven bør trekkes.");
         await _follower.Follow(_lead, WaitingTypes.ResponseAnswered, "Loven bør trekkes.");
         await _follower.Follow(_lead, WaitingTypes.Submission, "ferdig");
-        await _grain.Submit(By(_lead), Example.Finished with { OnlyFixesFile = true }, default).Succeeds();
+        await _grain.Submit(By(_lead), Example.Finished, default).Succeeds();
         await _follower.Follow(_lead, WaitingTypes.Sending, "Last ned");
         using var lead = await Visitor.SignInAt(gateway, _lead, "leader");
         await lead.Follow(Example.Profile.Title);

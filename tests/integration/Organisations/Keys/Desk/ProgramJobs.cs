@@ -103,7 +103,7 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
 
         await Send("GET", $"/v1/centres/{owner}/waiting");
         await Send("POST", $"{consultation}/response/submit", new { channel = "E-post" });
-        await Send("PATCH", $"{consultation}/submission", new { reference = "27/1" });
+        await Send("PATCH", $"{consultation}/submission", new { sent = true, reference = "27/1" });
     }
 
     private async Task HearOfChanges()
