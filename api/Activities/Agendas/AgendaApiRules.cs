@@ -58,6 +58,8 @@ internal static class AgendaApiRules
             | `unchecked` | `ring-first` | for 180 days, nobody has confirmed that the offering still takes place. Its dates then appear only on its own page and in its own calendar |
             | `eve` | `ring-first` | it is 24 or 31 December or Easter Saturday, and staff have added neither an exception nor an activity for this date of an offering. Offerings with `holidays: open` stay `on` |
 
+            A closing leaves an occurrence `on` if it had ended, or people had come to it, when the closing was saved.
+
             `location` says on which centre's premises (its house) something is. Without it, an offering is at the
             centre if it has the centre's street address, or no address and the centre's town. Letter case and
             abbreviations such as "gt." do not matter. An activity without `location` follows the centre's closings

@@ -1,5 +1,7 @@
+using System.Text.Json.Serialization;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Offerings;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.OpenDoors;
@@ -31,7 +33,18 @@ public sealed partial record CentreHours(
     /// </summary>
     [Id(0)]
     public StepFreeEntrance? StepFree { get; init; }
+
+    /// <summary>What closings found when they were saved; null for nothing. A change cannot set it.</summary>
+    [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<ClosedDay>? ClosedDays { get; init; }
 }
+
+/// <summary>A closed day, as it was when its closing was saved.</summary>
+/// <param name="Day">The day in Norway.</param>
+/// <param name="SavedAt">When it was closed. What had ended by then took place.</param>
+/// <param name="VisitedGroups">The groups to which people had come that day.</param>
+[GenerateSerializer, Immutable, Alias("closed-day")]
+public sealed partial record ClosedDay(DateOnly Day, DateTimeOffset SavedAt, ImmutableArray<OfferingId> VisitedGroups);
 
 /// <summary>
 /// Whether people can enter a centre without steps. It says nothing about the rooms in which its groups meet.

@@ -189,7 +189,9 @@ internal static class OfferingOccurrences
     )
     {
         var week = offering.View.Facts.Times;
-        var closing = exception is { DespiteClosing: true }
+        var hours = offering.VenueCentre?.Hours;
+        var wasVisited = hours?.WasClosedDuringVisit(offering.View.Id, occurrence.Day, occurrence.Starts) == true;
+        var closing = wasVisited || exception is { DespiteClosing: true }
             ? null
             : VenueClosings.FindFor(offering.VenueCentre, occurrence.Day, occurrence.Starts, occurrence.Ends);
         return closing switch

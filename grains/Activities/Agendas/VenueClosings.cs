@@ -36,7 +36,7 @@ internal static class VenueClosings
 
         if (exception.IsClosing)
         {
-            return new(OccurrenceCause.CentreClosed, exception.Reason);
+            return centre.Hours.WasClosedAfter(day, ends) ? null : new(OccurrenceCause.CentreClosed, exception.Reason);
         }
 
         var isShorter =

@@ -293,7 +293,7 @@ internal sealed partial class OfferingGrain(
         var hours = offering.Facts?.Place.Location?.Centre is { } house
             ? await GrainFactory.Hours(house).Get(cancellation)
             : null;
-        return PastDateComparison.Compare(history, first, hours?.Value?.Hours.Week, Clock.GetUtcNow());
+        return PastDateComparison.Compare(history, first, hours?.Value?.Hours, Clock.GetUtcNow());
     }
 
     public async Task<bool> HasBeenPublic(CancellationToken cancellation) =>

@@ -1,3 +1,4 @@
+using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Weekly;
 
@@ -12,7 +13,7 @@ internal static class PastDateComparison
     public static PastDateChanges Compare(
         IEnumerable<Offering> history,
         DateOnly first,
-        WeeklyTimes? houseHours,
+        CentreHours? houseHours,
         DateTimeOffset now
     )
     {
@@ -25,7 +26,7 @@ internal static class PastDateComparison
         // Staff may count a date from before it was published on the same day.
         var firstDay = new[] { first, Oslo.DayOf(versions[0].Changed) }.Max();
         var present = versions[^1].Facts!.Times;
-        List<DateOnly> heldDays = [];
+        List<DaySchedule> held = [];
         foreach (var (index, version) in versions.Index().Where(it => it.Item.State == OfferingState.Published))
         {
             var since = index == 0 ? DateTimeOffset.MinValue : version.Changed;
@@ -33,21 +34,23 @@ internal static class PastDateComparison
 
             // Staff can also cancel or add a single date afterwards.
             var times = version.Facts!.Times with { Exceptions = present.Exceptions };
-            heldDays.AddRange(DaysBegun(times, firstDay, since, until));
+            held.AddRange(DaysBegun(times, firstDay, since, until));
         }
 
-        var scheduledDays = DaysBegun(present, firstDay, DateTimeOffset.MinValue, now).ToArray();
-        var removed = heldDays.Except(scheduledDays).Where(it => !WasCancelledByClosing(it));
-        return new(Added: [.. scheduledDays.Except(heldDays)], Removed: [.. removed]);
+        var scheduledDays = DaysBegun(present, firstDay, DateTimeOffset.MinValue, now).Select(it => it.Date).ToArray();
+        var added = scheduledDays.Except(held.Select(it => it.Date));
+        var removed = held.Where(it => !WasCancelledByClosing(it)).Select(it => it.Date).Except(scheduledDays);
+        return new(Added: [.. added], Removed: [.. removed]);
 
-        bool WasCancelledByClosing(DateOnly day)
+        bool WasCancelledByClosing(DaySchedule day)
         {
-            var wasClosed = houseHours?.ScheduleOn(day).Exception is { IsClosing: true };
-            return wasClosed && !present.Exceptions.Any(it => it.DespiteClosing && it.Covers(day));
+            var ends = WeeklyDates.StartAndEndInstants(day.Date, day.Times[0]).Ends;
+            var wasClosed = houseHours?.Week.IsClosedOn(day.Date) == true && !houseHours.WasClosedAfter(day.Date, ends);
+            return wasClosed && !present.Exceptions.Any(it => it.DespiteClosing && it.Covers(day.Date));
         }
     }
 
-    private static IEnumerable<DateOnly> DaysBegun(
+    private static IEnumerable<DaySchedule> DaysBegun(
         WeeklyTimes times,
         DateOnly first,
         DateTimeOffset since,
@@ -56,5 +59,5 @@ internal static class PastDateComparison
         from day in times.ScheduledDaysBetween(first, Oslo.DayOf(until))
         let starts = WeeklyDates.StartAndEndInstants(day.Date, day.Times[0]).Starts
         where starts > since && starts <= until
-        select day.Date;
+        select day;
 }

@@ -41,7 +41,7 @@ internal sealed class HoursGrain(
 
         var storedHours = await LoadStoredHours(cancellation);
         hours = CentreHoursFields.All.KeepOmitted(hours, storedHours);
-        HoursContext context = new(hours, storedHours);
+        HoursContext context = new(hours, storedHours) { Today = await LoadToday(hours.Week, cancellation) };
         var texts = HoursTexts.ToStoredTexts(hours);
         var hashed = HoursTexts.WithTextsReplacedByHashes(hours);
         var contact = await ChangeProfileContact(
@@ -207,6 +207,15 @@ internal sealed class HoursGrain(
 
         var centre = await GrainFactory.Centre(Id).ChangeContact(command.Step("contact"), change, cancellation);
         return centre.Select(it => change.ToContactChanged(it.Version));
+    }
+
+    /// <summary>Only a change that closes today needs to know where people have come.</summary>
+    private async Task<ClosedDay> LoadToday(WeeklyTimes week, CancellationToken cancellation)
+    {
+        var today = Today;
+        var closesToday = week.IsClosedOn(today) && Committed.Hours?.Week.IsClosedOn(today) != true;
+        var visited = closesToday ? await GrainFactory.ProgrammeQueries.VisitedGroups(Id, cancellation) : [];
+        return new(today, Clock.Now(), visited);
     }
 
     private async Task<CentreHours?> LoadStoredHours(CancellationToken cancellation) =>

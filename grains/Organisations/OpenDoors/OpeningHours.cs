@@ -39,7 +39,11 @@ internal readonly record struct HoursContext(
     CentreHours? SentHours,
     CentreHours? StoredHours,
     ContactChanged? ContactChanges = null
-);
+)
+{
+    /// <summary>Today, as a closing would find it now; null in a dry run.</summary>
+    public ClosedDay? Today { get; init; }
+}
 
 /// <summary>The state of a centre's opening hours.</summary>
 internal sealed record OpeningHours
@@ -105,6 +109,10 @@ internal sealed record OpeningHours
             return tooLong;
         }
 
+        var closedDays = context.Today is null
+            ? Hours?.ClosedDays
+            : ClosedDays.AfterChange(Hours, complete.Week, context.Today);
+        complete = complete with { ClosedDays = closedDays };
         var hasNewContact = contact?.CentreVersion > CentreVersion;
         return complete == Hours && !hasNewContact
             ? Decision.AlreadySo

@@ -24,7 +24,7 @@ internal static class ClosedDayRemovals
         var ends = removal
             .SubjectParts.Select(it => DateOnly.ParseExact(it, "O", CultureInfo.InvariantCulture))
             .ToArray();
-        var open = DaysBetween(ends[0], ends[1]).Where(it => it >= today && !IsClosed(week, it));
+        var open = DaysBetween(ends[0], ends[1]).Where(it => it >= today && !week.IsClosedOn(it));
         foreach (var run in ConsecutiveRuns(open))
         {
             WeeklyException closing = new(run[0], Until: run.Length == 1 ? null : run[^1], Times: []);
@@ -37,12 +37,9 @@ internal static class ClosedDayRemovals
     private static Removal[] RemovalsInForce(WeeklyTimes week, DateOnly today)
     {
         var days = week.Exceptions.Where(it => it.IsClosing).SelectMany(it => DaysBetween(it.Date, it.Last));
-        var runs = ConsecutiveRuns(days.Distinct().Where(it => IsClosed(week, it)).Order());
+        var runs = ConsecutiveRuns(days.Distinct().Where(week.IsClosedOn).Order());
         return [.. runs.Where(run => run[^1] >= today).Select(run => new Removal(Kind, $"{run[0]:O},{run[^1]:O}"))];
     }
-
-    private static bool IsClosed(WeeklyTimes week, DateOnly day) =>
-        week.ScheduleOn(day).Exception is { IsClosing: true };
 
     private static DateOnly[][] ConsecutiveRuns(IEnumerable<DateOnly> days) =>
         [

@@ -40,6 +40,9 @@ internal static class WeeklyDates
             };
         }
 
+        /// <summary>True if an exception says that nothing takes place on a day.</summary>
+        public bool IsClosedOn(DateOnly day) => times.ScheduleOn(day).Exception is { IsClosing: true };
+
         /// <summary>The days from one to another, inclusive, on which something takes place.</summary>
         public IEnumerable<DaySchedule> ScheduledDaysBetween(DateOnly from, DateOnly until) =>
             Enumerable

@@ -1,3 +1,5 @@
+using NetworkBackend.Offerings;
+
 namespace NetworkBackend.Agendas;
 
 /// <summary>
@@ -20,6 +22,10 @@ public interface IProgrammeQueries : IGrainWithStringKey
     /// <summary>Returns the days within about a year that an offering would lose with its planned times.</summary>
     [Alias("days-lost-by")]
     Task<ImmutableArray<DateOnly>> DaysLostBy(Caller by, PlannedChange planned, CancellationToken cancellation);
+
+    /// <summary>Returns the groups that follow a centre's hours, and have counted people today. For grains.</summary>
+    [Alias("visited-groups")]
+    Task<ImmutableArray<OfferingId>> VisitedGroups(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Returns how many came to weekly groups and activities in a year.</summary>
     [Alias("figures")]

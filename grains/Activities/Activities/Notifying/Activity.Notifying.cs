@@ -79,6 +79,7 @@ internal sealed partial record Activity
             events.AddRange(MoveToVenue(change.Centre, moved, now));
         }
 
+        events.AddRange(ExemptAttendedDays(later, now));
         var after = With(events).ToPlacedActivity(later);
         var difference = ScheduleComparison.Compare(before, after, now);
         if (change.IsCorrection)

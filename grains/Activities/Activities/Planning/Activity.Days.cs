@@ -101,6 +101,21 @@ internal sealed partial record Activity
         };
     }
 
+    /// <summary>People have come on these days, so a closing must not ask the others to ring first.</summary>
+    private IEnumerable<ActivityEvent> ExemptAttendedDays(VenueLookup venues, DateTimeOffset now)
+    {
+        var placed = ToPlacedActivity(venues);
+        if (placed.VenueCentre is not { } centre)
+        {
+            return [];
+        }
+
+        return from day in ActivityOccurrences.DaysInDoubt(placed, now)
+            where day.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours
+            where AttendanceOn(day.Day, now) > 0
+            select new ClosingOverruled(new(centre.Id, day.Day), GoesOn: true, now);
+    }
+
     private Refusal? CheckIsOwnersEditor(Caller by) =>
         CheckIsOrganiser(by) ?? (by.MayEditFor(Owner) ? null : ActivityRefusals.NotYourCentre);
 

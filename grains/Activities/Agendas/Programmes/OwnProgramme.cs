@@ -100,7 +100,7 @@ internal sealed class OwnProgramme
         var hasBegun = date.Starts <= _now;
         var isCalledOff = date.Cause == OccurrenceCause.CalledOff;
 
-        // A closing cancels the whole day, also a group that had met before anybody closed the house.
+        // A closing also cancels a group that has begun, if nobody has counted its people yet.
         var mayHaveMet = !date.IsCancelled || (!isCalledOff && date.Modified > date.Starts);
 
         // A day has one figure, so a group that meets twice is asked for it at its last time.

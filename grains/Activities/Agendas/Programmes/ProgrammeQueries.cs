@@ -40,7 +40,7 @@ internal sealed class ProgrammeQueries(
         var reopened = hours is null ? null : hours with { Week = hours.Week.WithDayReopened(today) };
         return new(entries, HoursOn(hours, today))
         {
-            HasClosing = hours?.Week.ScheduleOn(today).Exception is { IsClosing: true },
+            HasClosing = hours?.Week.IsClosedOn(today) == true,
             HoursIfReopened = HoursOn(reopened, today),
             Uncounted = by.MayEditFor(organisation) ? await FindUncounted(by, programme, pastWeek, cancellation) : null,
             Next = entries.IsEmpty ? await FindNext(by, organisation, cancellation) : null,
@@ -110,6 +110,25 @@ internal sealed class ProgrammeQueries(
             where after.ScheduleOn(day.Date).Times.IsEmpty
             select day.Date,
         ];
+    }
+
+    public async Task<ImmutableArray<OfferingId>> VisitedGroups(OrganisationId centre, CancellationToken cancellation)
+    {
+        var today = CurrentDay;
+        var sources = await copy.CurrentDirectory(cancellation);
+        var guests = sources.Offerings.Where(it => it.VenueCentre?.Id == centre).Select(it => it.View.Owner);
+        List<OfferingId> visited = [];
+        foreach (var owner in guests.Union([centre]))
+        {
+            visited.AddRange(
+                from offering in await rows.LoadOfferings(Caller.System, owner, cancellation)
+                where AgendaSources.VenueCentreOf(offering) == centre
+                where offering.Counts.Any(it => it.Day == today && it.People > 0)
+                select offering.Id
+            );
+        }
+
+        return [.. visited];
     }
 
     public Task<YearFigures> Figures(Caller by, YearQuery query, CancellationToken cancellation) =>

@@ -44,7 +44,7 @@ internal sealed class ProgrammeRows(IReadModel readModel, IGrainFactory grains) 
         );
     }
 
-    private async Task<ImmutableArray<OfferingView>> LoadOfferings(
+    public async Task<ImmutableArray<OfferingView>> LoadOfferings(
         Caller by,
         OrganisationId organisation,
         CancellationToken cancellation

@@ -153,11 +153,6 @@ internal sealed class ClosingSteps(DeskRequest request, IGrainFactory grains, st
             return null;
         }
 
-        if (await HeldGroups.ExemptFrom(closing, request, cancellation) is { } refusal)
-        {
-            return refusal;
-        }
-
         var hours = grains.Hours(request.Organisation);
         var version = (await hours.Get(cancellation)).Value?.Version ?? 0;
         var explained = closing with { Reason = reason.Length == 0 ? null : reason };

@@ -115,11 +115,6 @@ internal sealed class HoursPages(
         }
 
         var exception = planned.Added!;
-        if (await HeldGroups.ExemptFrom(exception, request, cancellation) is { } refusal)
-        {
-            return await Show(request, refusal, cancellation);
-        }
-
         var saved = await grains
             .Hours(request.Organisation)
             .AddException(request.CreateCommand(), exception, planned.Overlap, cancellation);
