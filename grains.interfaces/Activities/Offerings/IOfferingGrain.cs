@@ -59,6 +59,10 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
     [Alias("change-date")]
     Task<Outcome<OfferingView>> ChangeDate(Command command, WeeklyException date, CancellationToken cancellation);
 
+    /// <summary>Cancels single times, or restores them. Other times and the counts stay. Idempotent.</summary>
+    [Alias("cancel-times")]
+    Task<Refusal?> CancelTimes(Command command, TimeCancellation request, CancellationToken cancellation);
+
     /// <summary>
     /// Says whether it goes on during these days although its centre is closed. Their times stay. Idempotent.
     /// </summary>

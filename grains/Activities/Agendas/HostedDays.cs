@@ -57,9 +57,8 @@ internal static class HostedDays
     private static IEnumerable<HostedDay> HostedOnDay(WeeklyTimes week, DateOnly day)
     {
         var planned = week.ScheduleOn(day);
-        var isCancelled = planned is { Exception.IsClosing: true, Holiday: null };
         var isDespiteClosing = planned.Exception is { DespiteClosing: true };
-        foreach (var time in isCancelled ? week.UsualTimesOn(day) : planned.Times)
+        foreach (var (time, isCancelled) in week.ListedTimesOn(planned))
         {
             var (starts, ends) = WeeklyDates.StartAndEndInstants(day, time);
             yield return new(starts, ends, isCancelled, isDespiteClosing, IsWeekly: planned.Exception is null);

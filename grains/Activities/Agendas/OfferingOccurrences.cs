@@ -132,8 +132,8 @@ internal static class OfferingOccurrences
         var view = offering.View;
         var week = offering.View.Facts.Times;
         var planned = week.ScheduleOn(day);
-        var isCalledOff = planned is { Exception.IsClosing: true, Holiday: null };
-        foreach (var (number, time) in (isCalledOff ? week.UsualTimesOn(day) : planned.Times).Index())
+        var isReasonOfOthers = planned.Exception?.Cancelled is not null;
+        foreach (var (number, (time, isCalledOff)) in week.ListedTimesOn(planned).Index())
         {
             var (starts, ends) = WeeklyDates.StartAndEndInstants(day, time);
             Occurrence occurrence = new(
@@ -147,7 +147,7 @@ internal static class OfferingOccurrences
             {
                 Offering = view,
                 Day = day,
-                Reason = planned.Exception?.Reason,
+                Reason = isReasonOfOthers && !isCalledOff ? null : planned.Exception?.Reason,
                 Modified =
                     offering.VenueCentre?.LastChanged > view.Changed ? offering.VenueCentre.LastChanged : view.Changed,
             };

@@ -36,10 +36,8 @@ internal static class DroppedDates
             return [];
         }
 
-        var planned = week.ScheduleOn(day);
-        var times = planned is { Exception.IsClosing: true, Holiday: null } ? week.UsualTimesOn(day) : planned.Times;
-        return times
-            .Select(it => WeeklyDates.StartAndEndInstants(day, it))
+        return week.ListedTimesOn(week.ScheduleOn(day))
+            .Select(it => WeeklyDates.StartAndEndInstants(day, it.Time))
             .Select((it, number) => new DroppedDate(day, it.Starts, it.Ends, number));
     }
 }

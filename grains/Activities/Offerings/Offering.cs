@@ -176,10 +176,10 @@ internal sealed partial record Offering
     /// </summary>
     public Decision<OfferingEvent> ChangeSeries(Caller by, PreparedOffering prepared, DateTimeOffset now)
     {
-        var times = prepared.HashedFacts.Times.WithOrphanedDatesDisabled(
-            Facts?.Times ?? WeeklyTimes.None,
-            Oslo.DayOf(now)
-        );
+        var stored = Facts?.Times ?? WeeklyTimes.None;
+        var times = prepared
+            .HashedFacts.Times.WithCancelledTimesOf(stored)
+            .WithOrphanedDatesDisabled(stored, Oslo.DayOf(now));
         return ReplaceFacts(by, prepared.HashedFacts with { Times = times }, now)
             .WithFallbackRefusal(prepared.CheckTextLimits());
     }

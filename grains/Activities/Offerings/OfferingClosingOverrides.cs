@@ -23,6 +23,9 @@ internal static class OfferingClosingOverrides
             var confirmed = planned.Times.Select(it => it with { Overnight = it.LooksLikeSlip });
             return times.With(
                 new WeeklyException(day, Until: null, [.. confirmed], Reason: changed.Reason, DespiteClosing: goesOn)
+                {
+                    Cancelled = changed.Cancelled,
+                }
             );
         }
 

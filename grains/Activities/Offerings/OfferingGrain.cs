@@ -215,6 +215,20 @@ internal sealed partial class OfferingGrain(
         );
     }
 
+    public async Task<Refusal?> CancelTimes(Command command, TimeCancellation request, CancellationToken cancellation)
+    {
+        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
+        {
+            return OfferingRefusals.NotFound;
+        }
+
+        var times = request.Times.Aggregate(facts.Times, (week, time) =>
+            week.WithTimeCancelled(time.Day, time.Starts, request.IsCancelled, request.Reason)
+        );
+        var changed = await Change(command, facts with { Times = times }, cancellation);
+        return changed.Refusal;
+    }
+
     public async Task<Outcome<OfferingView>> GoOn(
         Command command,
         ImmutableArray<DateOnly> days,

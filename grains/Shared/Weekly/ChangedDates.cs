@@ -38,7 +38,10 @@ internal static class ChangedDates
             [.. allDays.OrderBy(it => it.Starts)],
             Reason: earlier?.Reason,
             DespiteClosing: earlier?.DespiteClosing ?? false
-        );
+        )
+        {
+            Cancelled = earlier?.Cancelled?.RemoveAll(it => it.Starts == time.Starts) is [_, ..] others ? others : null,
+        };
     }
 
     /// <summary>The times with one day taken out of a closing. Other hours for a longer period apply again.</summary>
