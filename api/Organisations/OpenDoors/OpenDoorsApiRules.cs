@@ -86,7 +86,8 @@ internal static class OpenDoorsApiRules
 
             Each entry in `exceptions` overrides the weekly times on the days from `date` to `until`. By default, the centre is
             closed on those days. If the entry has `times`, the centre is open at those times instead. `asUsual: true` confirms
-            that the usual times apply, for example on Christmas Eve.
+            that the usual times apply, for example on Christmas Eve. To close and also cancel activities, use
+            [`POST …/hours/close`](/docs/centres#closeDays).
 
             If `ends` is not later than `starts`, the opening period ends on the next day. Only a holiday or exception on the
             day on which the period starts affects it. For example, closing the centre on a Saturday does not shorten a period

@@ -30,6 +30,12 @@ public static class UpdatePermissions
     /// <summary>True if the caller may read activities that are not public, and their texts.</summary>
     public static bool MayReadActivities(this Caller by) => by.HasScope("activities.write");
 
+    /// <summary>True if the caller may change activities.</summary>
+    public static bool MayWriteActivities(this Caller by) => by.HasScope("activities.write");
+
+    /// <summary>True if the caller may change weekly offerings.</summary>
+    public static bool MayWriteOfferings(this Caller by) => by.HasScope("offerings.write");
+
     /// <summary>
     /// True if the caller may learn who takes part in activities, beyond the people whom it registered itself.
     /// </summary>

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Offerings;
@@ -35,7 +34,7 @@ public sealed partial record CentreHours(
     public StepFreeEntrance? StepFree { get; init; }
 
     /// <summary>What closings found when they were saved; null for nothing. A change cannot set it.</summary>
-    [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Id(1)]
     public ImmutableArray<ClosedDay>? ClosedDays { get; init; }
 }
 
@@ -97,10 +96,11 @@ public sealed partial record HoursView(
     CentreContact? InProfile = null
 );
 
-/// <summary>The request to open on a day that was closed.</summary>
-/// <param name="Day">The day in Norway.</param>
+/// <summary>The request to open on days that were closed.</summary>
+/// <param name="From">The first day in Norway.</param>
+/// <param name="Until">The last day, inclusive.</param>
 [GenerateSerializer, Immutable, Alias("reopening")]
-public sealed partial record Reopening(DateOnly Day);
+public sealed partial record Reopening(DateOnly From, DateOnly Until);
 
 /// <summary>The news that a centre's profile has another telephone number or address.</summary>
 /// <param name="CentreVersion">The version of the centre that has them.</param>

@@ -109,7 +109,7 @@ public sealed partial record WeeklyException(
     /// For one day of an offering: the times that are cancelled, which <see cref="Reason"/> is then about. Null if none
     /// is, or all the usual ones.
     /// </summary>
-    [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Id(0)]
     public ImmutableArray<TimeOfDay>? Cancelled { get; init; }
 
     /// <summary>True if its times also apply to days that have none in other weeks.</summary>

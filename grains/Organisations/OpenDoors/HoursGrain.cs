@@ -93,7 +93,7 @@ internal sealed class HoursGrain(
         CancellationToken cancellation
     ) =>
         await LoadStoredHours(cancellation) is { } hours
-            ? await Put(command, hours with { Week = hours.Week.WithDayReopened(reopening.Day) }, cancellation)
+            ? await Put(command, hours with { Week = hours.WeekAfter(reopening, Today) }, cancellation)
             : await Get(cancellation);
 
     public async Task<Outcome<CentreView>> SettleContact(

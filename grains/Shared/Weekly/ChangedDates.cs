@@ -44,19 +44,6 @@ internal static class ChangedDates
         };
     }
 
-    /// <summary>The times with one day taken out of a closing. Other hours for a longer period apply again.</summary>
-    public static WeeklyTimes WithDayReopened(this WeeklyTimes times, DateOnly date)
-    {
-        if (times.ScheduleOn(date).Exception is not { IsClosing: true })
-        {
-            return times;
-        }
-
-        var without = times.Without(date);
-        var isStillClosed = without.ScheduleOn(date).Exception is { IsClosing: true };
-        return isStillClosed ? without.With(new(date, Until: null, Times: [], AsUsual: true)) : without;
-    }
-
     /// <summary>True for a date of the series and for an extra one, also if it is cancelled already.</summary>
     public static bool CanCancelDate(this WeeklyTimes times, DateOnly date) =>
         !times.UsualTimesOn(date).IsEmpty

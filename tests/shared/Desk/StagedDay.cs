@@ -61,6 +61,14 @@ internal sealed class StagedDay(RunningGateway gateway, SetClock clock, string c
         return created.Text("id");
     }
 
+    /// <summary>Lets a group meet for two hours from each of two hours of the day.</summary>
+    public async Task AddTimeToGroup(string group, int firstHour, int secondHour)
+    {
+        string[] days = [weekdays[(int)today.DayOfWeek]];
+        object[] times = [.. Times(days, firstHour, firstHour + 2), .. Times(days, secondHour, secondHour + 2)];
+        await gateway.Operator.Patch($"/v1/offerings/{group}", new { times }, IfMatch.Any).IsStatus(200);
+    }
+
     /// <summary>An activity with sign-up, which meets for two hours on these days from today.</summary>
     public async Task<string> AddActivity(
         string title,
@@ -120,12 +128,19 @@ internal sealed class StagedDay(RunningGateway gateway, SetClock clock, string c
     /// <summary>What the public agenda says of an item on a day. A day that has left a course counts as cancelled.</summary>
     public async Task<string> StateOf(string id, int daysLater = 0, string? owner = null)
     {
+        var states = await StatesOf(id, daysLater, owner);
+        return states.FirstOrDefault("cancelled");
+    }
+
+    /// <summary>The same for each of its times on that day, earliest first.</summary>
+    public async Task<string[]> StatesOf(string id, int daysLater = 0, string? owner = null)
+    {
         var date = $"{today.AddDays(daysLater):O}";
         var agenda = await gateway
             .Public.Get($"/v1/agenda?centre={owner ?? centre}&from={date}&to={date}")
             .IsStatus(200);
         var states = agenda.Items.Where(it => it.ToString().Contains(id, StringComparison.Ordinal));
-        return states.Select(it => it.GetProperty("state").GetString()!).FirstOrDefault("cancelled");
+        return [.. states.Select(it => it.GetProperty("state").GetString()!)];
     }
 
     public string TimeOn(int daysLater, int hour) => $"{today.AddDays(daysLater):O}T{hour:00}:00";

@@ -62,9 +62,22 @@ public sealed partial record ProgrammeEntry(
     [Id(2)]
     public bool IsHouseClosed { get; init; }
 
-    /// <summary>True if an offering has other times than usual on this date. Cancelling it forgets them.</summary>
+    /// <summary>The id of the group, or else of the activity. An own activity that gives a group seats counts as it.</summary>
     [Id(3)]
-    public bool HasOwnTimes { get; init; }
+    public string Item { get; init; } = "";
+
+    /// <summary>Names it among the entries of its day: <see cref="Item"/>, and for a group also the time.</summary>
+    [Id(4)]
+    public string RowKey { get; init; } = "";
+
+    /// <summary>True if a closing or shorter hours concern it.</summary>
+    public bool IsAffectedByClosing => Closing != ClosingEffect.None && (IsOwn || IsInHouse);
+
+    /// <summary>True if the caller can cancel it, or let it go ahead. Its host's closing leaves no choice.</summary>
+    public bool IsOpenToChoice => Day.CanCancel && (!Occurrence.IsCancelled || Closing == ClosingEffect.Cancelled);
+
+    /// <summary>True if the organisation has cancelled it itself, so that it does not return with the house.</summary>
+    public bool IsCalledOff => IsOwn && Occurrence is { IsCancelled: true, Cause: OccurrenceCause.CalledOff };
 }
 
 /// <summary>An organisation's day.</summary>

@@ -22,6 +22,12 @@ internal sealed class AnnouncementWords(string language)
     public string IsResumed => _say[
         "Det blir noe av likevel.", "Det blir noko av likevel.",
         "Dat lágiduvvo goittotge.", "This activity is going ahead after all."];
+
+    /// <summary>It names the days, because it can stand below another day that is still cancelled.</summary>
+    public string GoesAheadOn(IEnumerable<DateOnly> days) => _say[
+        $"Det blir noe av likevel {FormatDays(days)}.", $"Det blir noko av likevel {FormatDays(days)}.",
+        $"Dat lágiduvvo goittotge {FormatDays(days)}.", $"This is going ahead on {FormatDays(days)} after all."];
+
     public string IsMoved => _say["Tiden er endret.", "Tida er endra.", "Áigi lea rievdaduvvon.", "The time has changed."];
     public string HasOtherSeats => _say[
         "Antall plasser er endret.", "Talet på plassar er endra.", "Sajiid lohku lea rievdaduvvon.", "The number of places has changed."];

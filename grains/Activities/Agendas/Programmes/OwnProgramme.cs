@@ -82,12 +82,15 @@ internal sealed class OwnProgramme
         var followsHours = occurrence.Activity is null ? offeringFollowsHours : isInHouse;
         var isHouseClosed = VenueClosings.FirstClosingDuring(_house, RemainingDaysOf(occurrence)) is not null;
         var isOwn = occurrence.Centres[0] == _organisation;
+        var group = GroupOf(occurrence, isOwn);
+        var item = group?.Id.Value ?? occurrence.Activity!.Id.Value;
         return new(occurrence, day, isOwn, EffectOfClosing(occurrence, followsHours, isHouseClosed))
         {
             IsInHouse = isInHouse,
             OfferingFollowsHours = offeringFollowsHours,
             IsHouseClosed = isHouseClosed,
-            HasOwnTimes = occurrence.Activity is null && ExceptionOf(occurrence) is { Times.IsEmpty: false },
+            Item = item,
+            RowKey = group is null ? item : RowKeyOf(group, occurrence),
         };
     }
 
@@ -129,6 +132,20 @@ internal sealed class OwnProgramme
     private bool ConcernsOrganisation(PlacedActivity activity) =>
         activity.DisplayedPlace.House == _organisation
         || activity.View.OrganisersAndMembers().Any(it => it.Id == _organisation && OwnItems.IsOrganiser(it));
+
+    /// <summary>Null for an activity that stands for itself.</summary>
+    private static OfferingView? GroupOf(Occurrence occurrence, bool isOwn)
+    {
+        var isGroup = occurrence.Activity is null || (isOwn && occurrence.Offering?.Owner == occurrence.Activity.Owner);
+        return isGroup ? occurrence.Offering : null;
+    }
+
+    /// <summary>An activity shares its row with the group's time that it stands for.</summary>
+    private static string RowKeyOf(OfferingView group, Occurrence occurrence)
+    {
+        var listed = group.Facts.Times.NearestTimeOn(occurrence.Day, occurrence.Starts);
+        return FormattableString.Invariant($"{group.Id.Value}~{listed?.Time.Starts:HHmm}");
+    }
 
     private static WeeklyException? ExceptionOf(Occurrence occurrence) =>
         occurrence.Offering?.Facts.Times.ScheduleOn(occurrence.Day).Exception;

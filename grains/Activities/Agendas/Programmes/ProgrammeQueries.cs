@@ -37,7 +37,7 @@ internal sealed class ProgrammeQueries(
         );
         var entries = await ToEntries(by, programme, new Period(today, today), cancellation);
         var hours = programme.Hours;
-        var reopened = hours is null ? null : hours with { Week = hours.Week.WithDayReopened(today) };
+        var reopened = hours is null ? null : hours with { Week = hours.WeekAfter(new(today, today), today) };
         return new(entries, HoursOn(hours, today))
         {
             HasClosing = hours?.Week.IsClosedOn(today) == true,

@@ -330,6 +330,8 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         );
         await Patch($"/v1/centres/{_owner}/hours", new { holidays = "open" }, $"/v1/centres/{_owner}/hours");
         await Post($"/v1/centres/{_owner}/hours/check");
+        await Post($"/v1/centres/{_owner}/hours/close", new { date = "2099-11-02", reason = "Vi maler" });
+        await Post($"/v1/centres/{_owner}/hours/reopen", new { date = "2099-11-02" });
         foreach (
             var path in new[]
             {

@@ -1,6 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Journals;
 using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Layout;
@@ -10,7 +9,7 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Closings;
 
-/// <summary>Shows a <see cref="ClosingQuestion"/>, carries out its answer, and leads on to the calls.</summary>
+/// <summary>Shows a <see cref="ClosingQuestion"/>, sends its answer, and leads on to the calls.</summary>
 internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer) : ISingleton
 {
     public async Task<DeskResponse> Ask(
@@ -31,23 +30,17 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
         CancellationToken cancellation
     )
     {
-        var reason = request.ReadLine("grunn", maxLength: 200);
-        if (DescribeMissingInput(request, question, reason) is { } missing)
+        DayClosing closing = new(
+            question.Query,
+            ChoiceFields.ReadChoices(request),
+            request.ReadLineOrNull("grunn"),
+            ChoiceFields.ReadVersion(request)
+        );
+        var outcome = await grains.Closings(request.Organisation).Close(request.CreateCommand(), closing, cancellation);
+        if (DescribeFailure(request, outcome) is { } failure)
         {
-            return await Ask(request.WithError(missing), question, cancellation);
-        }
-
-        ClosingSteps steps = new(request, grains, reason);
-        if (await DescribeFailure(request, () => steps.Run(question, cancellation)) is { } failure)
-        {
-            var words = request.Context.Words;
-            var notClosed = question.Query.Planned is null ? "" : $" {words.HoursAreNotChangedYet}";
             var current = await question.WithProgramme(request, cancellation);
-            return await Ask(
-                request.WithError($"{failure}{notClosed} {words.SendAgainForTheRest}"),
-                current.Value ?? question,
-                cancellation
-            );
+            return await Ask(request.WithError(failure), current.Value ?? question, cancellation);
         }
 
         var message = question switch
@@ -57,41 +50,40 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
             { Query.Planned: not null } => OpenDoorsMessages.HoursSaved,
             _ => ClosingMessages.ChoicesSaved,
         };
-        var activities = ProgrammeRow
-            .GroupEntries(question.Entries.Where(it => it.IsOwn))
-            .SelectMany(it => it.Activities);
-        return await RedirectToCalls(request, activities, returnPath, message, cancellation);
+        return await RedirectToCalls(request, outcome.Value!, returnPath, message, cancellation);
     }
 
-    /// <summary>Runs several commands. Returns why one failed, also in an outage; null if all are done.</summary>
-    public static async Task<string?> DescribeFailure(DeskRequest request, Func<Task<Refusal?>> run)
+    /// <summary>Returns why the question must be shown again; null if it is answered.</summary>
+    public static string? DescribeFailure(DeskRequest request, Outcome<ClosingResult> outcome)
     {
         var words = request.Context.Words;
-        try
+        if (!outcome.Succeeded)
         {
-            return await run() is { } refusal ? $"{words.NotAllWasDone} {words.RefusalMessageFor(refusal)}" : null;
+            return words.RefusalMessageFor(outcome.Refusal);
         }
-        catch (Exception e) when (e is StorageException or TimeoutException or OrleansException)
-        {
-            return words.NotAllWasDone;
-        }
+
+        return outcome.Value.Skipped is { } skipped ? $"{words.NotAllWasDone} {words.RefusalMessageFor(skipped)}" : null;
     }
 
     /// <summary>Opens the list of calls. If several activities have one, the first page has a task for each.</summary>
     public async Task<DeskResponse> RedirectToCalls(
         DeskRequest request,
-        IEnumerable<ActivityView> activities,
+        ClosingResult result,
         string returnPath,
         DeskMessage message,
         CancellationToken cancellation
     )
     {
-        await DependentItems.CatchUp(grains);
+        if (!result.IsFinished)
+        {
+            return DeskResponse.Redirect(request.Context.HomePath, ClosingMessages.FinishesByItself);
+        }
+
         await grains.Mailer.LookNow(cancellation);
         var hasMail = (await grains.Attention.Mail(request.By, request.Organisation, cancellation)).IsAvailable;
         List<ActivityId> withCalls = [];
         List<ActivityId> withOptionalCalls = [];
-        foreach (var activity in activities)
+        foreach (var activity in ProgrammeRow.GroupEntries(result.Chosen).SelectMany(it => it.Activities))
         {
             var followUps = await grains
                 .Activity(activity.Id)
@@ -115,23 +107,5 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
             _ => request.Context.HomePath,
         };
         return DeskResponse.Redirect(path, message);
-    }
-
-    /// <summary>A row can have appeared since the page was opened.</summary>
-    private static string? DescribeMissingInput(DeskRequest request, ClosingQuestion question, string reason)
-    {
-        var at = request.Context;
-        var byChoice = question.OpenRows.ToLookup(it => request.ReadText(ClosingQuestion.FieldOf(it)));
-        var unanswered = byChoice
-            .Where(it => it.Key is not (ClosingQuestion.Cancel or ClosingQuestion.GoAhead))
-            .SelectMany(it => it)
-            .ToArray();
-        if (unanswered.Length > 0)
-        {
-            return at.Words.ChooseForRows([.. unanswered.Select(it => ProgrammeRow.TitleOf(it.First, at).Text)]);
-        }
-
-        var needsReason = byChoice[ClosingQuestion.Cancel].Any(it => it.Activities.Any());
-        return needsReason && reason.Length == 0 ? at.Words.CancellationNeedsReason : null;
     }
 }

@@ -40,7 +40,7 @@ internal sealed class ClosingPages(ClosingAnswers answers) : IDeskSection
         }
 
         // A page that was left open overnight must not close another day than it named.
-        if (HoursForm.ParseDate(request.ReadLine(ClosingQuestion.ShownDayField)) != question.Query.From)
+        if (HoursForm.ParseDate(request.ReadLine(ChoiceFields.ShownDay)) != question.Query.From)
         {
             return await answers.Ask(request.WithError(request.Context.Words.PageWasOutOfDate), question, cancellation);
         }
@@ -57,7 +57,7 @@ internal sealed class ClosingPages(ClosingAnswers answers) : IDeskSection
         var today = request.Context.Site.Today;
         if (request.RouteValues.TryGetValue("rad", out var row))
         {
-            return new(request.Path, new(request.Organisation, today, today), row);
+            return new(request.Path, new(today, today) { OnlyRow = row });
         }
 
         if (!request.RouteValues.TryGetValue("from", out var from))
@@ -67,6 +67,6 @@ internal sealed class ClosingPages(ClosingAnswers answers) : IDeskSection
 
         var first = HoursForm.ParseDate(from);
         var last = HoursForm.ParseDate(request.RouteValues["until"]);
-        return first <= last ? new(request.Path, new(request.Organisation, first.Value, last.Value)) : null;
+        return first <= last ? new(request.Path, new(first.Value, last.Value)) : null;
     }
 }

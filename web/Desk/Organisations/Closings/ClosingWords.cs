@@ -81,12 +81,6 @@ internal static class ClosingWords
             "Vi må diverre avlyse denne gongen.",
             "Unfortunately, we have to cancel this date."];
 
-        /// <summary>It names the day, because it can stand below another day that is still cancelled.</summary>
-        public string UsualRestorationReason(string day) => words[
-            $"Det blir noe av likevel {day}.",
-            $"Det blir noko av likevel {day}.",
-            $"This is going ahead on {day} after all."];
-
         public string TodayCanBeUndone => words[
             "Du kan angre etterpå, og da får de påmeldte en ny beskjed. En aktivitet som skulle ha begynt, kan ikke hentes tilbake.",
             "Du kan angre etterpå, og då får dei påmelde ei ny beskjed. Ein aktivitet som skulle ha byrja, kan ikkje hentast tilbake.",
@@ -115,10 +109,22 @@ internal static class ClosingWords
             "Inga påmelding, så berre nettsida seier frå.",
             "There are no sign-ups, so only the site will tell people."];
 
-        public string OwnTimesAreForgotten => words[
-            "Avlyser du, må dagens egen tid legges inn på nytt for å angre.",
-            "Avlyser du, må den eigne tida for dagen leggjast inn på nytt for å angre.",
-            "If you cancel, this date’s special time cannot be restored. You would need to enter it again."];
+        public string WasChosenToGoAhead => words[
+            "Dere har valgt at det går likevel.",
+            "De har valt at det går likevel.",
+            "Your centre has chosen to let it go ahead."];
+
+        public string RingFirstWithoutChoice => words[
+            "Velger du ikke, ber vi folk ringe først.",
+            "Vel du ikkje, ber vi folk ringje først.",
+            "If you do not choose, people are asked to call first."];
+
+        public string AsPlannedWithoutChoice => words[
+            "Velger du ikke, står det som planlagt.",
+            "Vel du ikkje, står det som planlagt.",
+            "If you do not choose, it is still shown as going ahead."];
+
+        public string StaysCancelled => words["Fortsatt avlyst", "Framleis avlyst", "Keep it cancelled"];
 
         public string AllDaysAreCancelled => words[
             "Avlyser du, blir alle dagene avlyst.",
@@ -157,16 +163,6 @@ internal static class ClosingWords
             $"{owner} låner huset og avgjer sjølv om det går. Gi dei beskjed.",
             $"{owner} is using your building and decides whether it goes ahead. Please let them know."];
 
-        public string ChooseForRows(string[] titles) => words[
-            $"Ingenting er endret ennå. Velg hva som skjer med {words.JoinWithAnd(titles)}.",
-            $"Ingenting er endra enno. Vel kva som skjer med {words.JoinWithAnd(titles)}.",
-            $"Nothing has changed yet. Choose what happens to {words.JoinWithAnd(titles)}."];
-
-        public string CancellationNeedsReason => words[
-            "Ingenting er endret ennå. Skriv hvorfor, så de påmeldte får vite det.",
-            "Ingenting er endra enno. Skriv kvifor, så dei påmelde får vite det.",
-            "Nothing has changed yet. Enter a reason for the participants."];
-
         public string PageWasOutOfDate => words[
             "Siden var fra tidligere, så ingenting er endret. Se over, og send på nytt.",
             "Sida var frå tidlegare, så ingenting er endra. Sjå over, og send på nytt.",
@@ -176,16 +172,6 @@ internal static class ClosingWords
             "Ikke alt ble gjort.",
             "Ikkje alt vart gjort.",
             "Not everything was saved."];
-
-        public string HoursAreNotChangedYet => words[
-            "Nettsiden kan fortsatt vise at dere har åpent.",
-            "Nettsida kan framleis vise at de har ope.",
-            "The site may still show you as open."];
-
-        public string SendAgainForTheRest => words[
-            "Under ser du hva som gjenstår. Send på nytt. Ingen får samme beskjed to ganger.",
-            "Under ser du kva som står att. Send på nytt. Ingen får same beskjed to gonger.",
-            "What remains is shown below. Submit again: no one will be notified twice."];
 
         public string OpenAfterAll => words["Åpne likevel", "Opne likevel", "Open after all"];
 
@@ -203,10 +189,10 @@ internal static class ClosingWords
             "Er avlyst. Angrar du, har dei påmelde plassane sine, og får ei ny beskjed.",
             "Has been cancelled. If you undo that, participants keep their places and are notified again."];
 
-        public string ReturnsAtUsualTime => words[
-            "Er avlyst. Angrer du, går det til vanlig tid.",
-            "Er avlyst. Angrar du, går det til vanleg tid.",
-            "Has been cancelled. If you undo that, it runs at its usual time."];
+        public string ReturnsAsPlanned => words[
+            "Er avlyst. Angrer du, går det som planlagt.",
+            "Er avlyst. Angrar du, går det som planlagt.",
+            "Has been cancelled. If you undo that, it runs as planned."];
 
         public string ReturnsWithoutSessions => words[
             "Tidligere tekster er slettet, så dagen kommer tilbake uten program.",

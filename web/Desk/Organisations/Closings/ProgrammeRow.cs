@@ -1,6 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Offerings;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Offerings;
 
@@ -16,22 +15,8 @@ public sealed record ProgrammeRow(string Key, ImmutableArray<ProgrammeEntry> Ent
     internal IEnumerable<ActivityView> Activities =>
         Entries.Select(it => it.Occurrence.Activity).OfType<ActivityView>().DistinctBy(it => it.Id);
 
-    /// <summary>The group, if the row stands for it.</summary>
-    internal OfferingView? Group =>
-        Entries.Select(it => it.Occurrence.Offering).FirstOrDefault(it => it?.Id.Value == Key);
-
     internal static ImmutableArray<ProgrammeRow> GroupEntries(IEnumerable<ProgrammeEntry> entries) =>
-        [.. entries.GroupBy(KeyOf, (key, same) => new ProgrammeRow(key, [.. same]))];
-
-    internal static string KeyOf(ProgrammeEntry entry) =>
-        entry.Occurrence switch
-        {
-            { Activity: null, Offering: { } group } => group.Id.Value,
-            { Activity: { } activity, Offering: { } group } when entry.IsOwn && group.Owner == activity.Owner => group
-                .Id
-                .Value,
-            var occurrence => occurrence.Activity!.Id.Value,
-        };
+        [.. entries.GroupBy(it => it.Item, (key, same) => new ProgrammeRow(key, [.. same]))];
 
     /// <summary>True for a trip or a gathering that has no separate days, so that it can only be cancelled as a whole.</summary>
     internal static bool SpansSeveralDays(Occurrence occurrence) =>

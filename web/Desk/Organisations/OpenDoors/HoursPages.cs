@@ -82,7 +82,7 @@ internal sealed class HoursPages(
             Added: exception,
             Overlap: request.ReadChoice(OtherDaysForm.Others, Overlap.Ask)
         );
-        ProgrammeQuery query = new(request.Organisation, exception.Date, exception.Last, exception, planned.Overlap);
+        ClosingScope query = new(exception.Date, exception.Last, exception, planned.Overlap);
         ClosingQuestion closing = new(request.Path, query) { RepeatsHoursForm = true };
         Outcome<ClosingQuestion> loaded = exception.AsUsual
             ? closing
@@ -92,12 +92,12 @@ internal sealed class HoursPages(
             return await Show(request, loaded.Refusal, cancellation);
         }
 
-        if (request.HasField(ClosingQuestion.ShownDayField))
+        if (request.HasField(ChoiceFields.ShownDay))
         {
             return await closings.Answer(request, loaded.Value, request.Context.Links.Hours, cancellation);
         }
 
-        return loaded.Value.OpenRows.IsEmpty && !loaded.Value.RunningActivities.Any()
+        return loaded.Value.OpenRows.IsEmpty
             ? await AddException(request, planned, cancellation)
             : await closings.Ask(request, loaded.Value, cancellation);
     }

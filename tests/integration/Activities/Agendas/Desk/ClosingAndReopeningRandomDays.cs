@@ -1,4 +1,5 @@
 using System.Text;
+using AngleSharp.Html.Dom;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Tests.Activities.Access;
@@ -7,7 +8,7 @@ using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Agendas.Desk;
 
-/// <summary>A day with every kind of row is closed and reopened with random choices, while commands fail.</summary>
+/// <summary>Two staff at once close and reopen a day with every kind of row, with random choices, while steps fail.</summary>
 [Collection("staged days")]
 [Trait("Size", "rest")]
 public class ClosingAndReopeningRandomDays(FailingCommands gateway)
@@ -28,20 +29,15 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
             var guest = await gateway.CreateCentre();
             var hosted = await day.AddActivity("Gjestekveld", 19, owner: guest);
 
-            var cancelled = rows.Where(_ => _random.Next(3) > 0).ToArray();
-            (string, object?)[] choices =
-            [
-                .. rows.Select(it => ($"valg-{it.Key}", (object?)(cancelled.Contains(it) ? "avlys" : "likevel"))),
-            ];
-            await SubmitUntilDone(day, "Steng i dag", choices);
+            var cancelled = rows.Except(await AnswerAtOnce(day, "Steng i dag", rows)).ToArray();
             await AssertAllAgree(day, rows, cancelled, it => cancelled.Contains(it) ? 1 : 0);
             Assert.Equal("ring-first", await day.StateOf(hosted, owner: guest));
             await day.Staff.Open(day.Home);
             day.Staff.Shows("Stengt i dag");
 
             // The closing alone has cancelled the group in the house, so it returns with the house.
-            var restored = cancelled.Where(it => it == rows[0] || _random.Next(2) == 0).ToArray();
-            await SubmitUntilDone(day, "Åpne likevel", ("tilbake", restored.Select(it => (object)it.Key).ToArray()));
+            var chosen = await AnswerAtOnce(day, "Åpne likevel", [.. cancelled.Except([rows[0]])]);
+            var restored = cancelled.Intersect([rows[0], .. chosen]).ToArray();
             await AssertAllAgree(day, rows, [.. cancelled.Except(restored)], it =>
                 cancelled.Concat(restored).Count(row => row == it)
             );
@@ -86,33 +82,34 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
         return new(activity, activity, mailbox, await gateway.WaitForMailedLink(mailbox));
     }
 
-    /// <summary>After a failure, staff answer the page that reports it, or reload. After success, a reload changes nothing.</summary>
-    private async Task SubmitUntilDone(StagedDay day, string link, params (string Name, object? Value)[] choices)
+    /// <summary>Returns the rows that go ahead by the form that counts. A reload of that form changes nothing.</summary>
+    private async Task<Row[]> AnswerAtOnce(StagedDay day, string link, Row[] rows)
     {
-        var staff = day.Staff;
-        await day.FollowFromFirstPage(link);
-        var question = staff.Page;
-        gateway.FailCommand(_random.Next(1, 7), afterCommit: _random.Next(2) == 0);
-        await Submit();
-        gateway.FailCommand(0, afterCommit: false);
-        if (staff.Status != 200)
+        using var colleague = await Visitor.SignInAt(gateway, day.Centre);
+        List<FilledForm> forms = [];
+        foreach (var staff in new[] { day.Staff, colleague })
         {
-            staff.Shows("Ikke alt ble gjort");
-            var offersButton = staff.Page.QuerySelector(SubmitButton) is not null;
-            staff.Page = offersButton && _random.Next(2) == 0 ? staff.Page : question;
-            await Submit();
+            await staff.Open(day.Home);
+            await staff.Follow(link);
+            forms.Add(new(staff, staff.Page, rows, GoingAhead: [.. rows.Where(_ => _random.Next(5) < 2)]));
         }
 
-        Assert.True(staff.Status == 200, $"seed {Trials.Seed}: {staff.Text}");
-        staff.Page = question;
-        await Submit();
-        Assert.Equal(200, staff.Status);
+        gateway.FailCommand(_random.Next(1, 7), afterCommit: _random.Next(2) == 0);
+        await Task.WhenAll(forms.Select(it => it.Submit()));
+        gateway.FailCommand(0, afterCommit: false);
+        await gateway.FinishClosingsOf(day.Centre);
 
-        Task Submit() =>
-            staff.Press(
-                staff.Page.QuerySelector(SubmitButton)!.TextContent,
-                [.. choices.Where(it => staff.Page.QuerySelector($"[name='{it.Name}']") is not null)]
-            );
+        var saved = forms.FirstOrDefault(it => it.Staff.Status == 200);
+        Assert.True(saved is not null, $"seed {Trials.Seed}: {colleague.Text}");
+        foreach (var overtaken in forms.Where(it => !it.GoingAhead.SequenceEqual(saved.GoingAhead)))
+        {
+            overtaken.Staff.Shows("Noen har endret dette");
+            overtaken.AssertChoicesAreKept();
+        }
+
+        await saved.Submit();
+        Assert.Equal(200, saved.Staff.Status);
+        return saved.GoingAhead;
     }
 
     private async Task AssertAllAgree(StagedDay day, Row[] rows, Row[] cancelled, Func<Row, int> notifications)
@@ -181,6 +178,27 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
         Assert.True(hasTask == isOff, $"{row}: {day.Staff.Text}");
         await day.OpenList(row.Activity!);
         Assert.Equal(notifications == 0 ? 0 : 1, day.Staff.Page.QuerySelectorAll(".to-tell li").Length);
+    }
+
+    private sealed record FilledForm(Visitor Staff, IHtmlDocument Page, Row[] Rows, Row[] GoingAhead)
+    {
+        public Task Submit()
+        {
+            Staff.Page = Page;
+            var button = Page.QuerySelector(SubmitButton)!.TextContent;
+            return Staff.Press(button, [.. Rows.Select(it => ($"valg-{it.Key}", (object?)ChoiceFor(it)))]);
+        }
+
+        public void AssertChoicesAreKept()
+        {
+            foreach (var row in Rows.Where(it => Staff.Page.QuerySelector($"[name='valg-{it.Key}']") is not null))
+            {
+                var chosen = Staff.Page.QuerySelector($"[name='valg-{row.Key}'][checked]");
+                Assert.Equal(ChoiceFor(row), chosen?.GetAttribute("value"));
+            }
+        }
+
+        private string ChoiceFor(Row row) => GoingAhead.Contains(row) ? "likevel" : "avlys";
     }
 
     /// <summary>A row of the question. An activity has one participant with e-mail, and one with a telephone.</summary>

@@ -28,21 +28,89 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task only_rows_in_the_house_are_preselected_and_an_unanswered_row_stops_everything()
+    public async Task only_rows_in_the_house_are_preselected_and_an_unanswered_row_does_not_stop_the_closing()
     {
         var group = await _day.AddGroup("Kafé", 12);
         var course = await _day.AddActivity("Kurs", 18, [0, 7]);
-        await _day.AddActivity("Nettmøte", 14, isOnline: true);
+        var online = await _day.AddActivity("Nettmøte", 14, isOnline: true);
         await _day.AddActivity("Gjestekveld", 19, owner: await gateway.CreateCentre(), partner: _day.Centre);
         await _day.FollowFromFirstPage("Steng i dag");
         Assert.Equal([$"valg-{group}", $"valg-{course}"], Preselected());
         Assert.Equal(3, Staff.Page.QuerySelectorAll("[value=avlys]").Length);
         Staff.Shows("Gjestekveld");
 
+        await Staff.Press(Close, ($"valg-{course}", null));
+
+        Assert.Equal(
+            ("cancelled", "ring-first", "on"),
+            (await _day.StateOf(group), await _day.StateOf(course), await _day.StateOf(online))
+        );
+    }
+
+    [Fact]
+    public async Task an_overtaken_form_changes_nothing_until_it_is_sent_again()
+    {
+        var film = await _day.AddActivity("Kino", 18);
+        await _day.FollowFromFirstPage("Steng i dag");
+        var older = Staff.Page;
+        await Staff.Press(Close, ($"valg-{film}", "likevel"));
+        Staff.Page = older;
+
+        await Staff.Press(Close, ("grunn", "Vannlekkasje"));
+
+        Staff.Shows("Noen har endret dette");
+        Staff.Shows("Dere har valgt at det går likevel.");
+        Assert.Equal("Vannlekkasje", Staff.Page.QuerySelector("[name=grunn]")!.TextContent.Trim());
+        Assert.Equal("on", await _day.StateOf(film));
+        await Staff.Press(Close);
+        Assert.Equal("cancelled", await _day.StateOf(film));
+    }
+
+    [Fact]
+    public async Task a_closing_that_is_sent_again_after_a_reopening_is_asked_again()
+    {
+        await _day.FollowFromFirstPage("Steng i dag");
+        var older = Staff.Page;
+        await Staff.Press(Close);
+        await Staff.Follow(Reopen);
+        await Staff.Press(Reopen);
+        Staff.Page = older;
+
         await Staff.Press(Close);
 
-        Staff.Shows("Velg hva som skjer med Nettmøte.");
-        Assert.Equal(("on", "on"), (await _day.StateOf(group), await _day.StateOf(course)));
+        Staff.Shows("Noen har endret dette");
+        await Staff.Press(Close);
+        Staff.Shows("Stengt i dag");
+    }
+
+    [Fact]
+    public async Task a_reopening_ends_the_choice_to_go_ahead()
+    {
+        var group = await _day.AddGroup("Kafé", 12);
+        var film = await _day.AddActivity("Kino", 18);
+        await _day.FollowFromFirstPage("Steng i dag");
+        await Staff.Press(Close, ($"valg-{group}", "likevel"), ($"valg-{film}", "likevel"));
+        await Staff.Follow(Reopen);
+        await Staff.Press(Reopen);
+
+        await Staff.Follow("Steng i dag");
+
+        Assert.Equal(2, Staff.Page.QuerySelectorAll("[value=avlys][checked]").Length);
+    }
+
+    [Fact]
+    public async Task cancelling_one_time_of_a_group_leaves_its_other_time_and_can_be_undone()
+    {
+        var group = await _day.AddGroup("Kafé", 12);
+        await _day.AddTimeToGroup(group, 12, 18);
+        await Staff.Open(_day.Home);
+        await Staff.Open(Staff.Page.QuerySelector("a[href$='~1800']")!.GetAttribute("href")!);
+
+        await Staff.Press("Avlys");
+
+        Assert.Equal(["on", "cancelled"], await _day.StatesOf(group));
+        await UndoCancellation();
+        Assert.Equal(["on", "on"], await _day.StatesOf(group));
     }
 
     [Fact]
@@ -343,7 +411,7 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
         await Staff.Follow(Reopen);
 
         Staff.Shows("kan ikke hentes tilbake");
-        Assert.Null(Staff.Page.QuerySelector("[name=tilbake]"));
+        Assert.Null(Staff.Page.QuerySelector("[name^=valg-]"));
     }
 
     [Fact]

@@ -1,10 +1,11 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Agendas;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Agendas.Desk;
 
 /// <summary>
-/// A gateway with a clock that tests set. One command of a closing or a reopening can fail, and a count can be overtaken.
+/// A gateway with a clock that tests set. One step of a closing or a reopening can fail, and a count can be overtaken.
 /// </summary>
 public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter, IOutgoingGrainCallFilter
 {
@@ -14,8 +15,8 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter, 
         "CancelDays",
         "RestoreDay",
         "GoOn",
-        "Change",
-        "ChangeDate",
+        "CancelTimes",
+        "OverruleVenueClosing",
         "AddException",
         "Reopen",
     ];
@@ -35,6 +36,14 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter, 
         _failsAfterCommit = afterCommit;
     }
 
+    /// <summary>Does for a centre what the outbox's sweeper does within a minute.</summary>
+    internal async Task FinishClosingsOf(string centre)
+    {
+        var grains = Services.GetRequiredService<IGrainFactory>();
+        Assert.True(await grains.Teller($"closings/o:{centre}").DispatchOutbox(default));
+        await grains.Mailer.LookNow(default);
+    }
+
     /// <summary>Lets somebody else act after a page has read an item, and before its count reaches the grain.</summary>
     internal void RunBeforeNextCount(Func<Task> action) => _beforeCount = action;
 
@@ -51,8 +60,8 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter, 
 
     async Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context)
     {
-        var fails =
-            commands.Contains(context.InterfaceMethod.Name) && Interlocked.Decrement(ref _commandsUntilFailure) == 0;
+        var isStep = context.Grain is not IClosingsGrain && commands.Contains(context.InterfaceMethod.Name);
+        var fails = isStep && Interlocked.Decrement(ref _commandsUntilFailure) == 0;
         if (!fails || _failsAfterCommit)
         {
             await context.Invoke();

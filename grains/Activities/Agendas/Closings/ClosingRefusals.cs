@@ -1,0 +1,21 @@
+namespace NetworkBackend.Agendas;
+
+/// <summary>The refusals of closings and reopenings. Their codes are public and never change.</summary>
+internal static class ClosingRefusals
+{
+    public static Refusal Overtaken { get; } = new(
+        RefusalKind.Stale, "closing.overtaken", "The hours or the programme of these days have changed since they were read. Read them again.");
+    public static Refusal NoReason { get; } = new(
+        RefusalKind.Invalid, "closing.no_reason", "The participants of a cancelled activity read why. Send a `reason`.");
+    public static Refusal OutOfScope { get; } = new(
+        RefusalKind.Forbidden, "closing.out_of_scope",
+        "A choice for an activity needs the permission `activities.write`, and one for an offering needs `offerings.write`. Use such a key, or leave the choice out.");
+
+    public static Refusal UnknownItem(string item) => new(
+        RefusalKind.Invalid, "closing.unknown_item",
+        $"`{item}` is none of the centre's own offerings and activities on these days, or has two choices. `/v1/agenda` has the ids.");
+
+    public static Refusal ChoiceImpossible(string item) => new(
+        RefusalKind.Conflict, "closing.choice_impossible",
+        $"The choice for `{item}` does not fit its state. Only a reopening undoes a cancellation, and only before the start. Only a closing cancels.");
+}

@@ -1,0 +1,83 @@
+using NetworkBackend.Journals;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Sends the steps of an accepted closing or reopening, in the order that gives each sign-up one message.</summary>
+/// <remarks>
+/// The steps follow from the programme as it is, and each has the same command id in every run. A run can therefore be
+/// repeated after a crash, and does not take again a step that a colleague has undone since.
+/// </remarks>
+internal sealed class ClosingRun(IGrainFactory grains, OrganisationId organisation, Command command, TimeProvider clock)
+{
+    /// <summary>Why the first step was refused. The others are still taken: a house must close on a sick day.</summary>
+    public Refusal? Skipped { get; private set; }
+
+    /// <summary>
+    /// The house closes last. Otherwise it would ask participants to ring first, and their cancellation would be a second
+    /// message.
+    /// </summary>
+    public async Task Close(DayClosing closing)
+    {
+        // An exception that a colleague has added since the closing was accepted must not keep the house open.
+        var overlap = closing.Scope.Overlap == Overlap.Ask ? Overlap.Replace : closing.Scope.Overlap;
+        var scope = closing.Scope with { Overlap = overlap };
+        ClosingPlan plan = new(closing, await Read(scope));
+        await Send(plan.Exemptions);
+        await Send(plan.ActivityCancellations);
+
+        // A group's own time can reappear when its activity is cancelled.
+        plan = new(closing, await Read(scope));
+        await Send(plan.GroupCancellations);
+        if (plan.Hours is { } hours)
+        {
+            await Send([ClosingStep.SaveHours(organisation, hours, overlap)]);
+        }
+
+        await grains.HouseWatch.CatchUp(CancellationToken.None);
+    }
+
+    /// <summary>
+    /// The watcher must pass on the open house and the groups' times while the activities are still cancelled or exempt.
+    /// Otherwise it would notify their participants too.
+    /// </summary>
+    public async Task Reopen(DayReopening reopening)
+    {
+        if (reopening.House is { } house)
+        {
+            await Send([ClosingStep.OpenHouse(organisation, house)]);
+        }
+
+        ReopeningPlan plan = new(reopening, await Read(reopening.Scope), clock.Now());
+        await Send(plan.GroupRestorations);
+        await grains.HouseWatch.CatchUp(CancellationToken.None);
+        await Send(plan.ActivityRestorations);
+        if (reopening.House is not null)
+        {
+            await Send(plan.EndedExemptions(command.By, organisation));
+        }
+    }
+
+    /// <summary>Days that have passed during an outage have no programme left.</summary>
+    private async Task<ScopedProgramme> Read(ClosingScope scope)
+    {
+        var entries = await ClosingProgramme.ReadEntries(grains, command.By, organisation, scope, CancellationToken.None);
+        return new(entries.Succeeded ? entries.Value : [], Version: "");
+    }
+
+    private async Task Send(IEnumerable<ClosingStep> steps)
+    {
+        foreach (var step in steps)
+        {
+            FailurePoint.TriggerIfSelected("closing-step");
+            var refusal = await step.Send(grains, command.Step(step.Name));
+            if (refusal?.Kind == RefusalKind.InProgress)
+            {
+                // An earlier run is still waiting for this step, and the next must not overtake it.
+                throw StorageException.Contended();
+            }
+
+            Skipped ??= refusal;
+        }
+    }
+}

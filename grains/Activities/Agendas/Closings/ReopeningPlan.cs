@@ -1,0 +1,71 @@
+using NetworkBackend.Activities;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Decides whether a reopening is accepted, and which steps the programme still needs. Pure.</summary>
+internal sealed class ReopeningPlan(DayReopening reopening, ScopedProgramme programme, DateTimeOffset now)
+{
+    private readonly ChosenProgramme _chosen = new(programme.Entries, reopening.Choices);
+
+    public IEnumerable<ClosingStep> GroupRestorations =>
+        from entry in Returning
+        where ChosenProgramme.IsOfGroup(entry)
+        let offering = entry.Occurrence.Offering!
+        where offering.Facts.Times.NearestTimeOn(entry.Occurrence.Day, entry.Occurrence.Starts) is { IsCancelled: true }
+        group entry by offering.Id into dates
+        select ClosingStep.RestoreGroup(dates.Key, dates);
+
+    public IEnumerable<ClosingStep> ActivityRestorations =>
+        from item in ChosenProgramme.DaysByActivity(Returning)
+        let words = new AnnouncementWords(item.Activity.Profile.Language)
+        from day in item.Days
+        select ClosingStep.RestoreActivity(item.Activity.Id, new(day, words.GoesAheadOn([day])));
+
+    private IEnumerable<ProgrammeEntry> Returning =>
+        programme.Entries.Where(it => CanReturn(it) && _chosen.GoesAhead(it) == true);
+
+    /// <summary>"Goes ahead" answered the closing that has gone, and must not answer the next one.</summary>
+    public IEnumerable<ClosingStep> EndedExemptions(Caller by, OrganisationId centre)
+    {
+        var open = programme
+            .Entries.Where(it => it is { IsOwn: true, Closing: ClosingEffect.None } && it.Occurrence.Ends > now)
+            .Where(it => ChosenProgramme.MayChange(by, it))
+            .ToArray();
+        var activities =
+            from item in ChosenProgramme.DaysByActivity(open)
+            from day in item.Days
+            where item.Activity.Doubts.Overruled.Contains(new OverruledClosing(centre, day))
+            select ClosingStep.EndExemptionOfActivity(item.Activity.Id, day);
+        var groups =
+            from entry in open
+            where entry.OfferingFollowsHours
+            let offering = entry.Occurrence.Offering!
+            where offering.Facts.Times.ScheduleOn(entry.Occurrence.Day).Exception is { DespiteClosing: true }
+            group entry by offering.Id into dates
+            select ClosingStep.ExemptGroup(dates.Key, dates, goesOn: false);
+        return activities.Concat(groups);
+    }
+
+    /// <param name="storedHours">The opening hours as they are; null for none.</param>
+    public Refusal? Check(Caller by, CentreHours? storedHours)
+    {
+        var refusal = _chosen.CheckChoices(by) ?? _chosen.CheckPossible(IsImpossible);
+        var isOutdated = reopening.BasedOn is { } version && version != programme.Version;
+        var isFulfilled = refusal is null && !Returning.Any() && !ChangesHours(storedHours);
+        return isOutdated && !isFulfilled ? ClosingRefusals.Overtaken : refusal;
+    }
+
+    private bool ChangesHours(CentreHours? hours) =>
+        reopening.House is { } house && hours is not null && hours.WeekAfter(house, Oslo.DayOf(now)) != hours.Week;
+
+    private bool IsImpossible(ProgrammeChoice choice, ProgrammeEntry[] entries)
+    {
+        var cancelled = entries.Where(it => reopening.Scope.AsksToRestore(it) && it.Occurrence.Ends > now).ToArray();
+        return choice.GoesAhead ? cancelled.Length > 0 && !cancelled.Any(CanReturn) : !entries.Any(it => it.IsCalledOff);
+    }
+
+    private bool CanReturn(ProgrammeEntry entry) => entry.Day.CanRestore && reopening.Scope.AsksToRestore(entry);
+}
