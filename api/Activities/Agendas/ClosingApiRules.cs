@@ -30,11 +30,12 @@ internal static class ClosingApiRules
         new(
             [ClosingOperations.ReopenDays],
             """
-            Takes days out of the centre's closings, whose other days stay closed. Offerings that only the closing
-            cancelled return with it.
+            Takes days out of the centre's closings, whose other days stay closed. Each day gets back the hours that it
+            had, and the offerings that only the closing cancelled.
 
-            `goesAhead: true` undoes the cancellation of an offering or an activity. Its participants keep their seats,
-            and get one message. An activity cannot return after its start.
+            Each other cancellation on these days needs a choice, if the key can undo it. `closing.choice_missing` names
+            the items. `goesAhead: true` undoes the cancellation: participants keep their seats, and get one message. An
+            activity cannot return after its start.
             """
         );
 }

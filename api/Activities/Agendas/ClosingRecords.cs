@@ -35,7 +35,7 @@ internal sealed record CloseDaysRequest
     [MaxLength(10)]
     public ImmutableArray<TimeOfDayRecord> Times { get; init; } = [];
 
-    /// <summary>Whether <c>times</c> also apply to days that have none in other weeks, and to public holidays.</summary>
+    /// <summary>Whether <c>times</c> also apply to days that are usually closed, and to public holidays.</summary>
     public bool? OnClosedDays { get; init; }
 
     /// <summary>What becomes of shorter exceptions among these days.</summary>
@@ -99,7 +99,7 @@ internal sealed record ChosenOccurrenceRecord(
 
 /// <summary>What has become of a closing or a reopening.</summary>
 /// <param name="Finished">False if a fault has interrupted it. The server then finishes it by itself.</param>
-/// <param name="Occurrences">The dates of the items in <c>choices</c>, as they are now. Empty until it is finished.</param>
+/// <param name="Occurrences">The dates of the chosen items, as they are now. Empty until it is finished.</param>
 internal sealed record ClosedDaysResponse(bool Finished, ImmutableArray<ChosenOccurrenceRecord> Occurrences)
 {
     public static ClosedDaysResponse From(ClosingResult result)

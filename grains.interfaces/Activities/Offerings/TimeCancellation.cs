@@ -5,7 +5,11 @@ namespace NetworkBackend.Offerings;
 /// <param name="IsCancelled">False to undo.</param>
 /// <param name="Reason">The public reason for a cancellation; null for none.</param>
 [GenerateSerializer, Immutable, Alias("time-cancellation")]
-public sealed partial record TimeCancellation(ImmutableArray<DatedStart> Times, bool IsCancelled, string? Reason = null);
+public sealed partial record TimeCancellation(
+    ImmutableArray<DatedStart> Times,
+    bool IsCancelled,
+    string? Reason = null
+);
 
 /// <summary>One time of an offering.</summary>
 /// <param name="Day">The day in Norway.</param>

@@ -43,7 +43,15 @@ public sealed partial record CentreHours(
 /// <param name="SavedAt">When it was closed. What had ended by then took place.</param>
 /// <param name="VisitedGroups">The groups to which people had come that day.</param>
 [GenerateSerializer, Immutable, Alias("closed-day")]
-public sealed partial record ClosedDay(DateOnly Day, DateTimeOffset SavedAt, ImmutableArray<OfferingId> VisitedGroups);
+public sealed partial record ClosedDay(DateOnly Day, DateTimeOffset SavedAt, ImmutableArray<OfferingId> VisitedGroups)
+{
+    /// <summary>
+    /// The day's own hours, if the closing has replaced them; else null. Their reason is not kept, because staff could
+    /// neither see nor erase it.
+    /// </summary>
+    [Id(0)]
+    public ImmutableArray<TimeOfDay>? FormerTimes { get; init; }
+}
 
 /// <summary>
 /// Whether people can enter a centre without steps. It says nothing about the rooms in which its groups meet.
@@ -99,8 +107,11 @@ public sealed partial record HoursView(
 /// <summary>The request to open on days that were closed.</summary>
 /// <param name="From">The first day in Norway.</param>
 /// <param name="Until">The last day, inclusive.</param>
+/// <param name="RemovesException">
+/// True to remove only the exception for exactly these days, whether it closes or not. Other closings then stay.
+/// </param>
 [GenerateSerializer, Immutable, Alias("reopening")]
-public sealed partial record Reopening(DateOnly From, DateOnly Until);
+public sealed partial record Reopening(DateOnly From, DateOnly Until, bool RemovesException = false);
 
 /// <summary>The news that a centre's profile has another telephone number or address.</summary>
 /// <param name="CentreVersion">The version of the centre that has them.</param>

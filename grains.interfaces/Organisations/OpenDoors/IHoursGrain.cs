@@ -34,7 +34,9 @@ public interface IHoursGrain : IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Takes days out of closings, whose other days stay closed. For the centre's editors. Idempotent.</summary>
+    /// <summary>
+    /// Takes days out of closings, and gives them the hours that they had. For the centre's editors. Idempotent.
+    /// </summary>
     [Alias("reopen")]
     Task<Outcome<HoursView>> Reopen(Command command, Reopening reopening, CancellationToken cancellation);
 

@@ -652,20 +652,33 @@ internal sealed record ReshapeEffects(bool IsResumed, bool HasOtherFormat, bool 
     /// <inheritdoc cref="LastShapeChange.DropsDay"/>
     public bool DropsDay { get; init; }
 
-    public static ReshapeEffects Of(Activity before, ActivityReshaped change) =>
-        new(
-            IsResumed: before.HaltState != ActivityHaltState.None,
+    public static ReshapeEffects Of(Activity before, ActivityReshaped change)
+    {
+        var restoresDays = OnlyRestoresDays(before, change);
+        var hasOtherTimes =
+            change.Times != before.Times
+            || !change.Programme.Select(it => it.Starts).SequenceEqual(before.Facts!.Programme.Select(it => it.Starts));
+        return new(
+            IsResumed: restoresDays || before.HaltState != ActivityHaltState.None,
             HasOtherFormat: change.Format != before.Format,
-            IsMoved: change.Times != before.Times
-                || !change
-                    .Programme.Select(it => it.Starts)
-                    .SequenceEqual(before.Facts!.Programme.Select(it => it.Starts)),
+            IsMoved: hasOtherTimes && !restoresDays,
             change.HasOtherPlace
         )
         {
             MovesStart = SetsMovedFrom(before, change),
             DropsDay = AddsDroppedDay(before, change),
         };
+    }
+
+    private static bool OnlyRestoresDays(Activity before, ActivityReshaped change)
+    {
+        var earlier = before.Schedule.MeetingDays;
+        var later = PlannedDays.MeetingDays(change.Times, change.Programme);
+        var dropped = before.CourseHistory?.Dropped ?? [];
+        return later.Length > earlier.Length
+            && earlier.All(later.Contains)
+            && later.Except(earlier).All(day => dropped.Any(it => (it.Starts, it.Ends) == (day.Starts, day.Ends)));
+    }
 
     private static bool SetsMovedFrom(Activity before, ActivityReshaped change)
     {

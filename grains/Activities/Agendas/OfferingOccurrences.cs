@@ -191,9 +191,10 @@ internal static class OfferingOccurrences
         var week = offering.View.Facts.Times;
         var hours = offering.VenueCentre?.Hours;
         var wasVisited = hours?.WasClosedDuringVisit(offering.View.Id, occurrence.Day, occurrence.Starts) == true;
-        var closing = wasVisited || exception is { DespiteClosing: true }
-            ? null
-            : VenueClosings.FindFor(offering.VenueCentre, occurrence.Day, occurrence.Starts, occurrence.Ends);
+        var closing =
+            wasVisited || exception is { DespiteClosing: true }
+                ? null
+                : VenueClosings.FindFor(offering.VenueCentre, occurrence.Day, occurrence.Starts, occurrence.Ends);
         return closing switch
         {
             _ when offering is { IsAtCentre: true, VenueCentre: null } => occurrence.AsCancelled(

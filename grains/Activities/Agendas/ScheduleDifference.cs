@@ -20,6 +20,12 @@ internal sealed record ChangedDays(
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AreRestored { get; init; }
+
+    /// <summary>A day that is cancelled or returns changes whether something takes place, and not when.</summary>
+    public ScheduleAspects WithoutTimeIfNoneMoves(ScheduleAspects aspects) =>
+        aspects.HasFlag(ScheduleAspects.Time) && (AreRestored || NewStarts.IsEmpty)
+            ? (aspects & ~ScheduleAspects.Time) | ScheduleAspects.State
+            : aspects;
 }
 
 /// <summary>What a change does to the coming days of an activity.</summary>

@@ -5,8 +5,8 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>
-/// A closing covers whole days, but must not cancel what has taken place. So the hours note when each day was closed,
-/// whichever command closed it. Pure.
+/// A closing covers whole days, but must not cancel what has taken place, and can be undone. So the hours note when a
+/// day was closed and which times it had, whichever command closed it. Pure.
 /// </summary>
 internal static class ClosedDays
 {
@@ -23,8 +23,11 @@ internal static class ClosedDays
         var kept = (before?.ClosedDays ?? []).Where(it => earlier.IsClosedOn(it.Day) && after.IsClosedOn(it.Day));
         var added =
             from day in DaysOfClosings(after)
-            where day <= today.Day && after.IsClosedOn(day) && !earlier.IsClosedOn(day)
-            select new ClosedDay(day, today.SavedAt, day == today.Day ? today.VisitedGroups : []);
+            where after.IsClosedOn(day) && !earlier.IsClosedOn(day)
+            let former = ReplacedTimes(earlier.ScheduleOn(day), after)
+            where day <= today.Day || former is not null
+            let visited = day == today.Day ? today.VisitedGroups : []
+            select new ClosedDay(day, today.SavedAt, visited) { FormerTimes = former };
         ImmutableArray<ClosedDay> all = [.. kept.Concat(added).OrderBy(it => it.Day)];
         return all.IsEmpty ? null : all;
     }
@@ -41,8 +44,20 @@ internal static class ClosedDays
         DateTimeOffset starts
     ) => hours.FindClosedDay(day) is { } closed && starts <= closed.SavedAt && closed.VisitedGroups.Contains(group);
 
-    private static ClosedDay? FindClosedDay(this CentreHours hours, DateOnly day) =>
+    public static ClosedDay? FindClosedDay(this CentreHours hours, DateOnly day) =>
         hours.ClosedDays?.FirstOrDefault(it => it.Day == day);
+
+    /// <summary>An exception that stays beneath the closing applies again by itself, also if staff change it.</summary>
+    private static ImmutableArray<TimeOfDay>? ReplacedTimes(DaySchedule before, WeeklyTimes after)
+    {
+        if (before.Times.IsEmpty || before.Exception is not { } own)
+        {
+            return null;
+        }
+
+        var stays = after.Exceptions.Any(it => !it.IsClosing && (it.Date, it.Last) == (own.Date, own.Last));
+        return stays ? null : before.Times;
+    }
 
     private static IEnumerable<DateOnly> DaysOfClosings(WeeklyTimes week) =>
         week.Exceptions.Where(it => it.IsClosing).SelectMany(it => new Period(it.Date, it.Last).Days).Distinct();

@@ -27,7 +27,7 @@ internal static class CancelledTimes
             .OrderBy(it => it.Time.Starts);
     }
 
-    /// <summary>An activity can give seats to a time without starting exactly then. Null for a day without any.</summary>
+    /// <summary>An activity that gives a time seats need not start exactly then. Null on a day off.</summary>
     public static ListedTime? NearestTimeOn(this WeeklyTimes week, DateOnly day, DateTimeOffset starts) =>
         week.ListedTimesOn(week.ScheduleOn(day))
             .OrderBy(it => (WeeklyDates.StartAndEndInstants(day, it.Time).Starts - starts).Duration())
@@ -49,7 +49,8 @@ internal static class CancelledTimes
         }
 
         var day = week.ScheduleOn(date);
-        var byState = week.ListedTimesOn(day).ToLookup(it => it == target ? isCancelled : it.IsCancelled, it => it.Time);
+        var byState = week.ListedTimesOn(day)
+            .ToLookup(it => it == target ? isCancelled : it.IsCancelled, it => it.Time);
         var exception = ExceptionFor(week, date, remaining: [.. byState[false]], cancelled: [.. byState[true]]);
         return week.With(
             exception with
@@ -82,16 +83,18 @@ internal static class CancelledTimes
         ImmutableArray<TimeOfDay> cancelled
     )
     {
-        var usual = (week with { Exceptions = [] }).ScheduleOn(date).Times;
-        if (cancelled.IsEmpty && remaining.SequenceEqual(usual))
+        if (remaining.IsEmpty)
         {
-            return new(date, Until: null, Times: [], AsUsual: true);
+            var areUsual = cancelled.SequenceEqual(week.UsualTimesOn(date));
+            return new(date, Until: null, Times: []) { Cancelled = areUsual ? null : cancelled };
         }
 
-        var isWholeUsualDay = remaining.IsEmpty && cancelled.SequenceEqual(usual);
-        return new(date, Until: null, [.. remaining.Select(it => it with { Overnight = it.LooksLikeSlip })])
-        {
-            Cancelled = cancelled.IsEmpty || isWholeUsualDay ? null : cancelled,
-        };
+        // Beside cancelled times, the remaining ones are spelled out even if they are the usual ones.
+        return cancelled.IsEmpty
+            ? week.ExceptionWithTimes(date, remaining)
+            : WeeklyTimes.None.ExceptionWithTimes(date, remaining) with
+            {
+                Cancelled = cancelled,
+            };
     }
 }

@@ -44,6 +44,19 @@ internal static class ChangedDates
         };
     }
 
+    /// <summary>The exception that gives a day times back. They need no new confirmation.</summary>
+    public static WeeklyException ExceptionWithTimes(
+        this WeeklyTimes week,
+        DateOnly day,
+        ImmutableArray<TimeOfDay> times
+    )
+    {
+        var usual = (week with { Exceptions = [] }).ScheduleOn(day).Times;
+        return times.SequenceEqual(usual)
+            ? new(day, Until: null, Times: [], AsUsual: true)
+            : new(day, Until: null, [.. times.Select(it => it with { Overnight = it.LooksLikeSlip })]);
+    }
+
     /// <summary>True for a date of the series and for an extra one, also if it is cancelled already.</summary>
     public static bool CanCancelDate(this WeeklyTimes times, DateOnly date) =>
         !times.UsualTimesOn(date).IsEmpty

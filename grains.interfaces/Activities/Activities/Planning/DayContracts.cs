@@ -32,11 +32,11 @@ public sealed partial record ActivityDayView(int? Attended)
 [GenerateSerializer, Immutable, Alias("day-cancellation")]
 public sealed partial record DayCancellation(ImmutableArray<DateOnly> Days, string Reason);
 
-/// <summary>The request to undo the cancellation of a day.</summary>
-/// <param name="Day">The day in Norway.</param>
+/// <summary>The request to undo the cancellation of days.</summary>
+/// <param name="Days">The days in Norway.</param>
 /// <param name="Reason">The public reason.</param>
 [GenerateSerializer, Immutable, Alias("day-restoration")]
-public sealed partial record DayRestoration(DateOnly Day, string Reason);
+public sealed partial record DayRestoration(ImmutableArray<DateOnly> Days, string Reason);
 
 /// <summary>The request to let days take place although the owner's house is closed.</summary>
 /// <param name="Days">The days in Norway on which its meetings start.</param>

@@ -15,9 +15,12 @@ public interface IActivityDays : IGrainWithStringKey
     [Alias("cancel-days")]
     Task<Refusal?> CancelDays(Command command, DayCancellation days, CancellationToken cancellation);
 
-    /// <summary>Undoes the cancellation of a day that has not begun. For the owner's editors. Idempotent.</summary>
-    [Alias("restore-day")]
-    Task<Refusal?> RestoreDay(Command command, DayRestoration day, CancellationToken cancellation);
+    /// <summary>
+    /// Undoes the cancellation of days that have not begun. An activity that was cancelled as a whole returns only with
+    /// all its days. For the owner's editors. Idempotent.
+    /// </summary>
+    [Alias("restore-days")]
+    Task<Refusal?> RestoreDays(Command command, DayRestoration days, CancellationToken cancellation);
 
     /// <summary>
     /// Says that days take place although the owner's house is closed. Before the closing is saved, this notifies

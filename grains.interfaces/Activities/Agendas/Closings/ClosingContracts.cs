@@ -16,17 +16,20 @@ public sealed partial record ClosingScope(
     Overlap Overlap = Overlap.Ask
 )
 {
-    /// <summary>The <see cref="ProgrammeEntry.RowKey"/> of the one row to cancel or restore; null for all.</summary>
+    /// <summary>The one row to cancel or restore, by its key or its activity's id; null for all.</summary>
     [Id(0)]
     public string? OnlyRow { get; init; }
 
+    /// <summary>False for the other rows, if it is about only one.</summary>
+    public bool Includes(ProgrammeEntry entry) =>
+        OnlyRow is null || OnlyRow == entry?.RowKey || OnlyRow == entry?.Occurrence.Activity?.Id.Value;
+
     /// <summary>Returns whether a closing asks about an entry.</summary>
     public bool AsksAbout(ProgrammeEntry entry) =>
-        OnlyRow is null ? entry is { IsAffectedByClosing: true } : entry?.RowKey == OnlyRow;
+        OnlyRow is null ? entry is { IsAffectedByClosing: true } : Includes(entry);
 
     /// <summary>Returns whether a reopening asks about an entry.</summary>
-    public bool AsksToRestore(ProgrammeEntry entry) =>
-        entry is { IsCalledOff: true } && (OnlyRow is null || entry.RowKey == OnlyRow);
+    public bool AsksToRestore(ProgrammeEntry entry) => entry is { IsCalledOff: true } && Includes(entry);
 }
 
 /// <summary>What becomes of a group or an activity on the days in question.</summary>
@@ -37,7 +40,7 @@ public sealed partial record ProgrammeChoice(string Item, bool GoesAhead);
 
 /// <summary>The request to close the house, or to cancel rows of its programme, or both.</summary>
 /// <param name="Scope">The days, and the hours to save.</param>
-/// <param name="Choices">Without one, a group in the house is cancelled, and an activity there says to ring first.</param>
+/// <param name="Choices">Without one, a group in the house is cancelled, and an activity says to ring first.</param>
 /// <param name="Reason">The public reason for the hours and the cancellations; null for none.</param>
 /// <param name="BasedOn">The <see cref="ScopedProgramme.Version"/> that the choices answer; null for any.</param>
 [GenerateSerializer, Immutable, Alias("day-closing")]

@@ -9,8 +9,8 @@ namespace NetworkBackend.Agendas;
 public interface IClosingsGrain : ITells
 {
     /// <summary>
-    /// Saves the hours, and cancels groups and activities or lets them go ahead. Each sign-up gets one message. What has
-    /// ended, or has people in it, is not cancelled. For the organisation's editors. Idempotent.
+    /// Saves the hours, and cancels groups and activities or lets them go ahead. Each sign-up gets one message. What
+    /// has ended, or has people in it, is not cancelled. For the organisation's editors. Idempotent.
     /// </summary>
     [Alias("close"), ResponseTimeout("00:00:30")]
     Task<Outcome<ClosingResult>> Close(Command command, DayClosing closing, CancellationToken cancellation);

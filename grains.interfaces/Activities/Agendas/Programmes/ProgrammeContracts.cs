@@ -62,7 +62,7 @@ public sealed partial record ProgrammeEntry(
     [Id(2)]
     public bool IsHouseClosed { get; init; }
 
-    /// <summary>The id of the group, or else of the activity. An own activity that gives a group seats counts as it.</summary>
+    /// <summary>The id of the group or the activity. An own activity that gives a group seats counts as it.</summary>
     [Id(3)]
     public string Item { get; init; } = "";
 

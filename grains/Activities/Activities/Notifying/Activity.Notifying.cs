@@ -255,7 +255,8 @@ internal sealed partial record Activity
     {
         var registration = seats.FindRegistration(id)!;
         var count = (registration.Changed?.Count ?? 0) + 1;
-        var aspects = (registration.Changed?.Aspects ?? ScheduleAspects.None) | notice.Aspects;
+        var news = notice.Days?.WithoutTimeIfNoneMoves(notice.Aspects) ?? notice.Aspects;
+        var aspects = (registration.Changed?.Aspects ?? ScheduleAspects.None) | news;
         return seats.WithRegistration(registration with { Changed = new(count, aspects, notice.At, notice.HasReason) });
     }
 }

@@ -37,12 +37,12 @@ internal sealed partial record Activity
         return Reshape(by, basedOn: null, change, reasonHash, now);
     }
 
-    /// <inheritdoc cref="IActivityDays.RestoreDay"/>
-    public Decision<ActivityEvent> RestoreDay(
+    /// <inheritdoc cref="IActivityDays.RestoreDays"/>
+    public Decision<ActivityEvent> RestoreDays(
         Caller by,
         DayRestoration request,
         string reasonHash,
-        RestorableDay? dropped,
+        ImmutableArray<RestorableDay> dropped,
         DateTimeOffset now
     )
     {
@@ -52,16 +52,23 @@ internal sealed partial record Activity
         }
 
         var meetings = MeetingDaysOrPeriod();
-        var isPlanned = meetings.Any(it => it.Day == request.Day);
+        var missingDays = request.Days.Except(meetings.Select(it => it.Day)).Count();
+        var namesAllDays = meetings.All(it => request.Days.Contains(it.Day));
         var change = ShapeChangeTo(Enum.Parse<ActivityShape>(Format.ToString()), request.Reason);
         return HaltState switch
         {
-            ActivityHaltState.None when isPlanned => Decision.AlreadySo,
-            ActivityHaltState.None when dropped is not null => AddDayAgain(by, dropped.Day, change, reasonHash, now),
+            ActivityHaltState.None when missingDays == 0 => Decision.AlreadySo,
+            ActivityHaltState.None when missingDays == dropped.Length => AddDaysAgain(
+                by,
+                dropped,
+                change,
+                reasonHash,
+                now
+            ),
             ActivityHaltState.None => ActivityRefusals.WrongDays,
 
             // One day must not bring back a whole course.
-            ActivityHaltState.Cancelled when isPlanned && meetings.Length == 1 => meetings[0].Starts > now
+            ActivityHaltState.Cancelled when namesAllDays => meetings[0].Starts > now
                 ? Reshape(by, basedOn: null, change, reasonHash, now)
                 : ActivityRefusals.DateToCome,
             _ => ActivityRefusals.IsHalted,
@@ -89,7 +96,7 @@ internal sealed partial record Activity
     {
         const string AnyText = "text";
         var cancellation = CancelDays(by, new([day], AnyText), AnyText, now);
-        var restoration = RestoreDay(by, new(day, AnyText), AnyText, dropped, now);
+        var restoration = RestoreDays(by, new([day], AnyText), AnyText, dropped is null ? [] : [dropped], now);
         var isUncounted = HeadCount is null && PoolViews.Of(this) is [{ Attended: 0 }];
         return new(IsOrganiserOrInvitee(by) ? AttendanceOn(day, now) : null)
         {
@@ -147,15 +154,15 @@ internal sealed partial record Activity
         return ticked + counted > 0 ? Math.Max(ticked, counted) : null;
     }
 
-    private Decision<ActivityEvent> AddDayAgain(
+    private Decision<ActivityEvent> AddDaysAgain(
         Caller by,
-        ProgrammeDay day,
+        ImmutableArray<RestorableDay> dropped,
         ShapeChange change,
         string reasonHash,
         DateTimeOffset now
     )
     {
-        if (day.Starts <= now)
+        if (dropped.Any(it => it.Day.Starts <= now))
         {
             return ActivityRefusals.DateToCome;
         }
@@ -166,7 +173,7 @@ internal sealed partial record Activity
             days = [new(starts, ends, Facts.Programme)];
         }
 
-        var facts = days.IsEmpty ? null : ProgrammeDay.ComposeCourse(Facts!, days.Add(day));
+        var facts = days.IsEmpty ? null : ProgrammeDay.ComposeCourse(Facts!, days.Concat(dropped.Select(it => it.Day)));
         return facts is null
             ? ActivityRefusals.WrongDays
             : DecideReshapeEvents(by, change, facts, reasonHash, hasOtherPlace: false, now);

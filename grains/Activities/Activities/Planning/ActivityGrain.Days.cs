@@ -26,16 +26,33 @@ internal sealed partial class ActivityGrain : IActivityDays
             cancellation
         );
 
-    public async Task<Refusal?> RestoreDay(Command command, DayRestoration day, CancellationToken cancellation)
+    public async Task<Refusal?> RestoreDays(Command command, DayRestoration days, CancellationToken cancellation)
     {
         var redactions = Committed.RedactionCount;
-        var dropped = await DroppedDayFinder.Find(Journal, day.Day, cancellation);
-        return await RecordWithReason(command, day.Reason, Decide, cancellation);
+        ImmutableArray<RestorableDay> dropped = [];
+        foreach (var day in days.Days.Distinct())
+        {
+            if (await DroppedDayFinder.Find(Journal, day, cancellation) is { } found)
+            {
+                dropped = dropped.Add(found);
+            }
+        }
 
-        // An erasure since the history was read may have removed the day's words.
+        return await RecordWithReason(command, days.Reason, Decide, cancellation);
+
+        // An erasure since the history was read may have removed the days' words.
         Decision<ActivityEvent> Decide(Activity activity, StoredText reason) =>
             activity.RedactionCount == redactions
-                ? activity.RestoreDay(command.By, day with { Reason = reason.Body }, reason.Hash, dropped, Clock.Now())
+                ? activity.RestoreDays(
+                    command.By,
+                    days with
+                    {
+                        Reason = reason.Body,
+                    },
+                    reason.Hash,
+                    dropped,
+                    Clock.Now()
+                )
                 : ActivityRefusals.StaleRevision(activity.Revision);
     }
 

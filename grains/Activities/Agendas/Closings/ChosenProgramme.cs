@@ -45,7 +45,7 @@ internal sealed class ChosenProgramme(ImmutableArray<ProgrammeEntry> entries, Im
     private static bool Names(ProgrammeChoice choice, ProgrammeEntry entry) =>
         entry.IsOwn && (choice.Item == entry.Item || choice.Item == entry.Occurrence.Activity?.Id.Value);
 
-    /// <summary>The group's own time reappears when its activity is cancelled, and shares that activity's choice.</summary>
+    /// <summary>A group's own time reappears when its activity is cancelled, and shares its choice.</summary>
     private ProgrammeChoice? ChoiceFor(ProgrammeEntry entry) =>
         choices.FirstOrDefault(it => Names(it, entry))
         ?? choices.FirstOrDefault(it => EntriesOf(it).Any(named => IsSameRow(named, entry)));

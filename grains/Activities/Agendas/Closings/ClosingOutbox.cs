@@ -28,7 +28,7 @@ internal sealed class ClosingOutbox(IEventStore store, TimeProvider clock) : ISi
         return (first.Stream, first.Fingerprint) == (stream, command.Fingerprint) ? true : CommonRefusals.Mismatch;
     }
 
-    /// <summary>Stores the message and the id of its command in one transaction. A repeated id stores nothing.</summary>
+    /// <summary>Stores the message with the id of its command. A repeated id stores nothing.</summary>
     public Task Add(string stream, AcceptedClosing accepted)
     {
         var command = accepted.Command;

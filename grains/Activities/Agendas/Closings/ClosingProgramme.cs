@@ -29,11 +29,12 @@ internal static class ClosingProgramme
     {
         var lines =
             from entry in entries
-            where entry.IsOwn && (scope.OnlyRow is null || entry.RowKey == scope.OnlyRow)
+            where entry.IsOwn && scope.Includes(entry)
             let it = entry.Occurrence
             let hasPeople = entry.Day.Attended > 0 && it.Ends > now
+            let changes = FormattableString.Invariant($"{it.Activity?.Sequence} {it.Offering?.Changed:O}")
             select FormattableString.Invariant(
-                $"{it.Id} {it.Starts:O} {it.State} {entry.Closing} {hasPeople} {it.Activity?.Sequence} {it.Offering?.Changed:O}"
+                $"{it.Id} {it.Starts:O} {it.State} {entry.Closing} {hasPeople} {changes}"
             );
         return Digest.Of(FormattableString.Invariant($"{hoursVersion} {string.Join('\n', lines)}"), VersionLength);
     }

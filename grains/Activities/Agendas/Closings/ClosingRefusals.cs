@@ -15,6 +15,10 @@ internal static class ClosingRefusals
         RefusalKind.Invalid, "closing.unknown_item",
         $"`{item}` is none of the centre's own offerings and activities on these days, or has two choices. `/v1/agenda` has the ids.");
 
+    public static Refusal ChoiceMissing(string items) => new(
+        RefusalKind.Conflict, "closing.choice_missing",
+        $"These are cancelled on the days to reopen: {items}. Say in `choices` for each whether it goes ahead after all.");
+
     public static Refusal ChoiceImpossible(string item) => new(
         RefusalKind.Conflict, "closing.choice_impossible",
         $"The choice for `{item}` does not fit its state. Only a reopening undoes a cancellation, and only before the start. Only a closing cancels.");

@@ -3,7 +3,7 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>Sends the steps of an accepted closing or reopening, in the order that gives each sign-up one message.</summary>
+/// <summary>Sends the steps of a closing or reopening, in the order that gives each sign-up one message.</summary>
 /// <remarks>
 /// The steps follow from the programme as it is, and each has the same command id in every run. A run can therefore be
 /// repeated after a crash, and does not take again a step that a colleague has undone since.
@@ -14,8 +14,8 @@ internal sealed class ClosingRun(IGrainFactory grains, OrganisationId organisati
     public Refusal? Skipped { get; private set; }
 
     /// <summary>
-    /// The house closes last. Otherwise it would ask participants to ring first, and their cancellation would be a second
-    /// message.
+    /// The house closes last. Otherwise it would ask participants to ring first, and their cancellation would be a
+    /// second message.
     /// </summary>
     public async Task Close(DayClosing closing)
     {
@@ -38,8 +38,8 @@ internal sealed class ClosingRun(IGrainFactory grains, OrganisationId organisati
     }
 
     /// <summary>
-    /// The watcher must pass on the open house and the groups' times while the activities are still cancelled or exempt.
-    /// Otherwise it would notify their participants too.
+    /// The watcher must pass on the open house and the groups' times while the activities are still cancelled or
+    /// exempt. Otherwise it would notify their participants too.
     /// </summary>
     public async Task Reopen(DayReopening reopening)
     {
@@ -61,7 +61,13 @@ internal sealed class ClosingRun(IGrainFactory grains, OrganisationId organisati
     /// <summary>Days that have passed during an outage have no programme left.</summary>
     private async Task<ScopedProgramme> Read(ClosingScope scope)
     {
-        var entries = await ClosingProgramme.ReadEntries(grains, command.By, organisation, scope, CancellationToken.None);
+        var entries = await ClosingProgramme.ReadEntries(
+            grains,
+            command.By,
+            organisation,
+            scope,
+            CancellationToken.None
+        );
         return new(entries.Succeeded ? entries.Value : [], Version: "");
     }
 

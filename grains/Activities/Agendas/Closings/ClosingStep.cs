@@ -23,8 +23,10 @@ internal sealed record ClosingStep(string Name, Func<IGrainFactory, Command, Tas
     public static ClosingStep CancelActivity(ActivityId id, DayCancellation days) =>
         new($"cancel:{id}", (grains, command) => grains.Activity(id).CancelDays(command, days, CancellationToken.None));
 
-    public static ClosingStep RestoreActivity(ActivityId id, DayRestoration day) =>
-        new(FormattableString.Invariant($"restore:{id}:{day.Day:O}"), (grains, command) => grains.Activity(id).RestoreDay(command, day, CancellationToken.None));
+    public static ClosingStep RestoreActivity(ActivityId id, DayRestoration days) =>
+        new($"restore:{id}", (grains, command) =>
+            grains.Activity(id).RestoreDays(command, days, CancellationToken.None)
+        );
 
     public static ClosingStep ExemptGroup(OfferingId id, IEnumerable<ProgrammeEntry> entries, bool goesOn)
     {

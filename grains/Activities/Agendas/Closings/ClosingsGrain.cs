@@ -129,7 +129,13 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
             var scope = accepted.Closing?.Scope ?? accepted.Reopening!.Scope;
             var choices = accepted.Closing?.Choices ?? accepted.Reopening!.Choices;
             var saved = scope with { Planned = null };
-            var entries = await ClosingProgramme.ReadEntries(GrainFactory, accepted.Command.By, Id, saved, CancellationToken.None);
+            var entries = await ClosingProgramme.ReadEntries(
+                GrainFactory,
+                accepted.Command.By,
+                Id,
+                saved,
+                CancellationToken.None
+            );
             return new(IsFinished: true, [.. new ChosenProgramme(entries.Value, choices).All], skipped);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
@@ -174,6 +180,9 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
         return hours.Value;
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A closing or reopening of {Stream} was interrupted; it is continued")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A closing or reopening of {Stream} was interrupted; it is continued"
+    )]
     private partial void Interrupted(Exception error, string stream);
 }

@@ -21,8 +21,7 @@ internal sealed class ReopeningPlan(DayReopening reopening, ScopedProgramme prog
     public IEnumerable<ClosingStep> ActivityRestorations =>
         from item in ChosenProgramme.DaysByActivity(Returning)
         let words = new AnnouncementWords(item.Activity.Profile.Language)
-        from day in item.Days
-        select ClosingStep.RestoreActivity(item.Activity.Id, new(day, words.GoesAheadOn([day])));
+        select ClosingStep.RestoreActivity(item.Activity.Id, new(item.Days, words.GoesAheadOn(item.Days)));
 
     private IEnumerable<ProgrammeEntry> Returning =>
         programme.Entries.Where(it => CanReturn(it) && _chosen.GoesAhead(it) == true);
@@ -52,10 +51,25 @@ internal sealed class ReopeningPlan(DayReopening reopening, ScopedProgramme prog
     /// <param name="storedHours">The opening hours as they are; null for none.</param>
     public Refusal? Check(Caller by, CentreHours? storedHours)
     {
-        var refusal = _chosen.CheckChoices(by) ?? _chosen.CheckPossible(IsImpossible);
+        var refusal = _chosen.CheckChoices(by) ?? _chosen.CheckPossible(IsImpossible) ?? CheckAllAreChosen(by);
         var isOutdated = reopening.BasedOn is { } version && version != programme.Version;
         var isFulfilled = refusal is null && !Returning.Any() && !ChangesHours(storedHours);
         return isOutdated && !isFulfilled ? ClosingRefusals.Overtaken : refusal;
+    }
+
+    /// <summary>People would otherwise read that the house is open, and nobody would think of their course.</summary>
+    private Refusal? CheckAllAreChosen(Caller by)
+    {
+        string[] items =
+        [
+            .. programme
+                .Entries.Where(it =>
+                    CanReturn(it) && ChosenProgramme.MayChange(by, it) && _chosen.GoesAhead(it) is null
+                )
+                .Select(it => it.Item)
+                .Distinct(),
+        ];
+        return items.Length == 0 ? null : ClosingRefusals.ChoiceMissing(string.Join(", ", items));
     }
 
     private bool ChangesHours(CentreHours? hours) =>
@@ -64,7 +78,9 @@ internal sealed class ReopeningPlan(DayReopening reopening, ScopedProgramme prog
     private bool IsImpossible(ProgrammeChoice choice, ProgrammeEntry[] entries)
     {
         var cancelled = entries.Where(it => reopening.Scope.AsksToRestore(it) && it.Occurrence.Ends > now).ToArray();
-        return choice.GoesAhead ? cancelled.Length > 0 && !cancelled.Any(CanReturn) : !entries.Any(it => it.IsCalledOff);
+        return choice.GoesAhead
+            ? cancelled.Length > 0 && !cancelled.Any(CanReturn)
+            : !entries.Any(it => it.IsCalledOff);
     }
 
     private bool CanReturn(ProgrammeEntry entry) => entry.Day.CanRestore && reopening.Scope.AsksToRestore(entry);

@@ -162,11 +162,21 @@ internal sealed class ProgrammeQueries(
         List<ProgrammeEntry> entries = [];
         foreach (var occurrence in programme.OccurrencesIn(period))
         {
-            entries.Add(programme.ToEntry(occurrence, await ReadDay(by, programme, occurrence, cancellation)));
+            var day = await ReadDay(by, programme, occurrence, cancellation);
+            var canRestore = day.CanRestore || CanRestoreWholeCourse(by, occurrence.Activity, period);
+            entries.Add(programme.ToEntry(occurrence, day with { CanRestore = canRestore }));
         }
 
         return [.. entries];
     }
+
+    /// <summary>No single day brings back a cancelled course, but a period with all of them does.</summary>
+    private bool CanRestoreWholeCourse(Caller by, ActivityView? activity, Period period) =>
+        activity is { State: ActivityState.Cancelled, CourseDays: [var first, .., var last] }
+        && by.MayEditFor(activity.Owner)
+        && first.Starts > clock.GetUtcNow()
+        && first.Day >= period.FirstDay
+        && last.Day <= period.LastDay;
 
     private async Task<ActivityDayView> ReadDay(
         Caller by,

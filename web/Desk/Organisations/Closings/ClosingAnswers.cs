@@ -62,7 +62,9 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
             return words.RefusalMessageFor(outcome.Refusal);
         }
 
-        return outcome.Value.Skipped is { } skipped ? $"{words.NotAllWasDone} {words.RefusalMessageFor(skipped)}" : null;
+        return outcome.Value.Skipped is { } skipped
+            ? $"{words.NotAllWasDone} {words.RefusalMessageFor(skipped)}"
+            : null;
     }
 
     /// <summary>Opens the list of calls. If several activities have one, the first page has a task for each.</summary>

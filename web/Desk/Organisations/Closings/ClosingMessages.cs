@@ -42,6 +42,11 @@ internal sealed class ClosingMessages : IDeskMessages
             "Ingenting er endra enno. Skriv kvifor, så dei påmelde får vite det.",
             "Nothing has changed yet. Enter a reason for the participants."),
         new(
+            "closing.choice_missing",
+            "Ingenting er endret ennå. Velg for hver avlysning om den skal angres.",
+            "Ingenting er endra enno. Vel for kvar avlysing om ho skal angrast.",
+            "Nothing has changed yet. For each cancellation, choose whether to undo it."),
+        new(
             "closing.choice_impossible",
             "Ett av valgene går ikke lenger, så ingenting er endret. Se over, og send på nytt.",
             "Eitt av vala går ikkje lenger, så ingenting er endra. Sjå over, og send på nytt.",

@@ -36,7 +36,8 @@ public sealed record ClosingQuestion(string FormPath, ClosingScope Query)
     internal ImmutableArray<ProgrammeRow> OpenRows => ProgrammeRow.GroupEntries(Entries.Where(it => it.IsOpenToChoice));
 
     /// <summary>What is cancelled already, has begun with people in it, or belongs to another organiser.</summary>
-    internal ImmutableArray<ProgrammeRow> SettledRows => ProgrammeRow.GroupEntries(Entries.Where(it => !it.IsOpenToChoice));
+    internal ImmutableArray<ProgrammeRow> SettledRows =>
+        ProgrammeRow.GroupEntries(Entries.Where(it => !it.IsOpenToChoice));
 
     /// <summary>Null if staff have to choose.</summary>
     internal string? PreselectedFor(ProgrammeRow row)
@@ -46,7 +47,9 @@ public sealed record ClosingQuestion(string FormPath, ClosingScope Query)
             return ChoiceFields.GoAhead;
         }
 
-        return row.Entries.All(it => it.Closing == ClosingEffect.Cancelled || LosesOnlyClosedDay(it)) ? ChoiceFields.Cancel : null;
+        return row.Entries.All(it => it.Closing == ClosingEffect.Cancelled || LosesOnlyClosedDay(it))
+            ? ChoiceFields.Cancel
+            : null;
     }
 
     /// <summary>Reads the programme, or why the closing would be refused.</summary>
@@ -57,7 +60,12 @@ public sealed record ClosingQuestion(string FormPath, ClosingScope Query)
         return read.Select(programme =>
             this with
             {
-                Entries = [.. programme.Entries.Where(it => it.Occurrence.Ends > request.Context.Site.Now && Query.AsksAbout(it))],
+                Entries =
+                [
+                    .. programme.Entries.Where(it =>
+                        it.Occurrence.Ends > request.Context.Site.Now && Query.AsksAbout(it)
+                    ),
+                ],
                 Version = programme.Version,
             }
         );

@@ -86,10 +86,10 @@ internal static class ClosingWords
             "Du kan angre etterpå, og då får dei påmelde ei ny beskjed. Ein aktivitet som skulle ha byrja, kan ikkje hentast tilbake.",
             "You can undo this later, and participants are then notified again. An activity cannot be restored once its start time has passed."];
 
-        public string CancellationsAreUndoneSingly => words[
-            "Tar du bort stengingen, kommer bare gruppene i huset tilbake av seg selv.",
-            "Tek du bort stenginga, kjem berre gruppene i huset tilbake av seg sjølve.",
-            "If you remove the closure, only the groups at the centre return automatically."];
+        public string CanBeUndoneWithClosing => words[
+            "Tar du bort stengingen, kan du angre avlysningene. De påmeldte får da en ny beskjed.",
+            "Tek du bort stenginga, kan du angre avlysingane. Dei påmelde får då ei ny beskjed.",
+            "If you remove the closure, you can undo the cancellations. Participants are then notified again."];
 
         public string IsOnlineOrByPhone => words[
             "Er på nett eller telefon.",

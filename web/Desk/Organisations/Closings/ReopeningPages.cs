@@ -1,12 +1,10 @@
-using NetworkBackend.Agendas;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
-using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Closings;
 
 /// <summary>Opens the house after all, and undoes the cancellations that staff choose.</summary>
-internal sealed class ReopeningPages(IGrainFactory grains, PageRenderer renderer, ClosingAnswers answers) : IDeskSection
+internal sealed class ReopeningPages(IGrainFactory grains, ReopeningAnswers answers) : IDeskSection
 {
     private static readonly string rowRoute = DeskLinks.Routes.RestoreToday("{rad}");
 
@@ -19,7 +17,7 @@ internal sealed class ReopeningPages(IGrainFactory grains, PageRenderer renderer
         ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
-        await renderer.RenderDeskPage<ReopeningPage>(request.Context, await Load(request, cancellation));
+        await answers.Ask(request, await Load(request, cancellation));
 
     private async Task<DeskResponse> Answer(DeskRequest request, CancellationToken cancellation)
     {
@@ -28,30 +26,25 @@ internal sealed class ReopeningPages(IGrainFactory grains, PageRenderer renderer
         // A page that was left open overnight must not open another day than it named.
         if (HoursForm.ParseDate(request.ReadLine(ChoiceFields.ShownDay)) != question.Scope.From)
         {
-            return await Show(request.WithError(request.Context.Words.PageWasOutOfDate), cancellation);
+            return await answers.Ask(request.WithError(request.Context.Words.PageWasOutOfDate), question);
         }
 
-        var closings = grains.Closings(request.Organisation);
-        var outcome = await closings.Reopen(request.CreateCommand(), question.ReadAnswer(request), cancellation);
-        if (ClosingAnswers.DescribeFailure(request, outcome) is { } failure)
-        {
-            return await Show(request.WithError(failure), cancellation);
-        }
-
-        var message = question.House is null ? ClosingMessages.ChoicesSaved : ClosingMessages.Reopened;
-        return await answers.RedirectToCalls(request, outcome.Value!, request.Context.HomePath, message, cancellation);
+        return await answers.Answer(request, question, request.Context.HomePath, cancellation);
     }
 
     private async Task<ReopeningQuestion> Load(DeskRequest request, CancellationToken cancellation)
     {
         var today = request.Context.Site.Today;
-        ClosingScope scope = new(today, today) { OnlyRow = request.RouteValues.GetValueOrDefault("rad") };
-        var question = await new ReopeningQuestion(request.Path, scope, House: null).WithProgramme(request, cancellation);
-        if (scope.OnlyRow is not null)
+        if (request.RouteValues.TryGetValue("rad", out var row))
         {
-            return question;
+            var day = HoursForm.ParseDate(request.Query[ClosingPaths.DayParameter].ToString()) ?? today;
+            var path = day == today ? request.Path : request.Context.Links.RestoreDay(row, day);
+            ReopeningQuestion aboutRow = new(path, new(day, day) { OnlyRow = row }, House: null);
+            return await aboutRow.WithProgramme(request, cancellation);
         }
 
+        ReopeningQuestion aboutToday = new(request.Path, new(today, today), House: null);
+        var question = await aboutToday.WithProgramme(request, cancellation);
         var programme = await grains.ProgrammeQueries.Today(request.By, request.Organisation, cancellation);
         return programme.HasClosing ? question with { House = new(today, today), Today = programme } : question;
     }

@@ -16,7 +16,8 @@ internal sealed class HoursPages(
     IGrainFactory grains,
     PageRenderer renderer,
     FormEditor editor,
-    ClosingAnswers closings
+    ClosingAnswers closings,
+    ReopeningAnswers reopenings
 ) : IDeskSection
 {
     public ImmutableArray<DeskPage> Pages =>
@@ -59,15 +60,16 @@ internal sealed class HoursPages(
     /// </summary>
     private async Task<DeskResponse> SaveExceptionDays(DeskRequest request, CancellationToken cancellation)
     {
-        if (
-            request.HasField(OtherDaysForm.Remove)
-            || request.HasField(OtherDaysForm.EraseReason)
-            || request.HasField(OtherDaysForm.Widen)
-        )
+        if (request.HasField(OtherDaysForm.Remove))
+        {
+            return await RemoveException(request, cancellation);
+        }
+
+        if (request.HasField(OtherDaysForm.EraseReason) || request.HasField(OtherDaysForm.Widen))
         {
             return await editor.CreateMergeAndSaveHandler<ProfilePage, CentreModel>(
                 ProfilePages.LoadCentreModel,
-                RemoveOrWidenException
+                WidenOrEraseReason
             )(request, cancellation);
         }
 
@@ -136,7 +138,40 @@ internal sealed class HoursPages(
         );
     }
 
-    private async Task<Outcome<DeskResponse>> RemoveOrWidenException(
+    /// <summary>An exception that a colleague has removed meanwhile stays away.</summary>
+    private async Task<DeskResponse> RemoveException(DeskRequest request, CancellationToken cancellation)
+    {
+        var stored = await grains.Hours(request.Organisation).Get(cancellation);
+        var week = stored.Value?.Hours.Week ?? WeeklyTimes.None;
+        if (OtherDaysForm.FindChosen(request, OtherDaysForm.Remove, week) is not { } exception)
+        {
+            return DeskResponse.Redirect(request.Context.Links.Hours);
+        }
+
+        ReopeningQuestion removal = new(
+            request.Path,
+            new(exception.Date, exception.Last),
+            House: new(exception.Date, exception.Last, RemovesException: true)
+        );
+        var question = await removal.WithProgramme(request, cancellation);
+        if (!request.HasField(ChoiceFields.ShownDay))
+        {
+            if (question.Rows.Any(ReopeningQuestion.CanReturn))
+            {
+                return await reopenings.Ask(request, question);
+            }
+
+            PlannedChange planned = new(request.Organisation, Times: week.Without(exception.Date, exception.Until));
+            if (await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation) is { } affected)
+            {
+                return affected;
+            }
+        }
+
+        return await reopenings.Answer(request, question, request.Context.Links.Hours, cancellation);
+    }
+
+    private async Task<Outcome<DeskResponse>> WidenOrEraseReason(
         SubmittedEdit edit,
         CentreModel model,
         CancellationToken cancellation
@@ -144,7 +179,7 @@ internal sealed class HoursPages(
     {
         var changed = model.OpeningHoursModel.Hours with
         {
-            Week = OtherDaysForm.RemoveOrWidenChosenException(edit.MergedRequest, model.OpeningHoursModel.Hours.Week),
+            Week = OtherDaysForm.WidenOrEraseChosenReason(edit.MergedRequest, model.OpeningHoursModel.Hours.Week),
             Telephone = null,
             Address = null,
         };

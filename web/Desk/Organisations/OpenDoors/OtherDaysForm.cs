@@ -73,25 +73,19 @@ internal static class OtherDaysForm
     /// <summary>
     /// The times after a button in the list. An exception that a colleague has removed meanwhile stays away.
     /// </summary>
-    public static WeeklyTimes RemoveOrWidenChosenException(DeskRequest request, WeeklyTimes week)
+    public static WeeklyTimes WidenOrEraseChosenReason(DeskRequest request, WeeklyTimes week)
     {
         if (request.HasField(EraseReason))
         {
             return EraseChosenReason(request, week);
         }
 
-        var chosenException = week.Exceptions.FirstOrDefault(one =>
-            KeyOf(one) == request.ReadText(request.HasField(Remove) ? Remove : Widen)
-        );
-        if (chosenException is not { } exception)
-        {
-            return week;
-        }
-
-        return request.HasField(Remove)
-            ? week.Without(exception.Date, exception.Until)
-            : week.With(exception with { OnClosedDays = true });
+        return FindChosen(request, Widen, week) is { } chosen ? week.With(chosen with { OnClosedDays = true }) : week;
     }
+
+    /// <summary>The exception whose button was pressed; null if it is gone.</summary>
+    public static WeeklyException? FindChosen(DeskRequest request, string button, WeeklyTimes week) =>
+        week.Exceptions.FirstOrDefault(it => KeyOf(it) == request.ReadText(button));
 
     /// <summary>The times without the reason whose button was pressed. The days stay as they were.</summary>
     public static WeeklyTimes EraseChosenReason(DeskRequest request, WeeklyTimes week)

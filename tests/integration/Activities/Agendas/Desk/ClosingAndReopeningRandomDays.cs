@@ -8,7 +8,7 @@ using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Agendas.Desk;
 
-/// <summary>Two staff at once close and reopen a day with every kind of row, with random choices, while steps fail.</summary>
+/// <summary>Two staff at once close and reopen a full day with random choices, while steps fail.</summary>
 [Collection("staged days")]
 [Trait("Size", "rest")]
 public class ClosingAndReopeningRandomDays(FailingCommands gateway)
@@ -82,7 +82,7 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
         return new(activity, activity, mailbox, await gateway.WaitForMailedLink(mailbox));
     }
 
-    /// <summary>Returns the rows that go ahead by the form that counts. A reload of that form changes nothing.</summary>
+    /// <summary>Returns the rows that go ahead by the saved form, whose reload changes nothing.</summary>
     private async Task<Row[]> AnswerAtOnce(StagedDay day, string link, Row[] rows)
     {
         using var colleague = await Visitor.SignInAt(gateway, day.Centre);

@@ -71,12 +71,21 @@ public sealed class ClosingByAProgram(FailingCommands gateway) : IAsyncLifetime
         var film = await _day.AddActivity("Kino", 20);
         var guests = await _day.AddActivity("Gjestekveld", 19, owner: await gateway.CreateCentre());
         var withoutReason = new { date = Today, choices = new[] { Choice(film, goesAhead: false) } };
-        var key = new { label = "Åpningstider", organisation = _day.Centre, role = "editor", scopes = new[] { "centres.write" } };
+        var key = new
+        {
+            label = "Åpningstider",
+            organisation = _day.Centre,
+            role = "editor",
+            scopes = new[] { "centres.write" },
+        };
         var issued = await gateway.Operator.Post("/v1/keys", key).IsStatus(201);
 
         await Close(Choice(guests, goesAhead: false)).IsProblem(422, "closing.unknown_item");
         await gateway.Operator.Post($"{Hours}/close", withoutReason).IsProblem(422, "closing.no_reason");
-        await gateway.Operator.With(issued.Text("key")).Post($"{Hours}/close", withoutReason).IsProblem(403, "closing.out_of_scope");
+        await gateway
+            .Operator.With(issued.Text("key"))
+            .Post($"{Hours}/close", withoutReason)
+            .IsProblem(403, "closing.out_of_scope");
         var cancelled = new { to = "cancelled", reason = "Regn" };
         await gateway.Operator.Post($"/v1/activities/{film}/shape", cancelled, IfMatch.Any).IsStatus(200);
         await Close(Choice(film, goesAhead: true)).IsProblem(409, "closing.choice_impossible");
@@ -97,9 +106,13 @@ public sealed class ClosingByAProgram(FailingCommands gateway) : IAsyncLifetime
         await _day.SetClockTo(13);
         await _day.OpenList(attended);
         await _day.Staff.Press("Kryss av");
-        await gateway.Operator.Put($"/v1/offerings/{visited}/dates/{Today}", new { came = 4 }, IfMatch.Any).IsStatus(200);
+        await gateway
+            .Operator.Put($"/v1/offerings/{visited}/dates/{Today}", new { came = 4 }, IfMatch.Any)
+            .IsStatus(200);
 
-        await gateway.Operator.Patch(Hours, new { exceptions = new[] { new { date = Today } } }, IfMatch.Any).IsStatus(200);
+        await gateway
+            .Operator.Patch(Hours, new { exceptions = new[] { new { date = Today } } }, IfMatch.Any)
+            .IsStatus(200);
         await _day.SetClockTo(21);
         var explained = new { exceptions = new[] { new { date = Today, reason = "Sykdom" } } };
         await gateway.Operator.Patch(Hours, explained, IfMatch.Any).IsStatus(200);
@@ -137,5 +150,13 @@ public sealed class ClosingByAProgram(FailingCommands gateway) : IAsyncLifetime
     private static object Choice(string item, bool goesAhead) => new { item, goesAhead };
 
     private Task<Reply> Close(params object[] choices) =>
-        gateway.Operator.Post($"{Hours}/close", new { date = Today, reason = "Sykdom", choices });
+        gateway.Operator.Post(
+            $"{Hours}/close",
+            new
+            {
+                date = Today,
+                reason = "Sykdom",
+                choices,
+            }
+        );
 }

@@ -147,7 +147,10 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
         }
 
         await _day.FollowFromFirstPage(Reopen);
-        await Staff.Press(Reopen);
+        Assert.Empty(Preselected());
+        await Staff.Press(Reopen, ($"valg-{online}", "avlys"));
+        Staff.Shows("Velg for hver avlysning");
+        await Staff.Press(Reopen, ($"valg-{course}", "avlys"));
         Staff.Shows("Åpent 10–15");
         await _day.SetClockTo(8, daysLater: 1);
         Staff.Shows("Stengt i dag");

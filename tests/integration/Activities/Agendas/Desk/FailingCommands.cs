@@ -13,7 +13,7 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter, 
     [
         "ExemptFromClosing",
         "CancelDays",
-        "RestoreDay",
+        "RestoreDays",
         "GoOn",
         "CancelTimes",
         "OverruleVenueClosing",

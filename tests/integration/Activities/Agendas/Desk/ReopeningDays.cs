@@ -1,0 +1,101 @@
+using NetworkBackend.Tests.Desk;
+
+namespace NetworkBackend.Tests.Agendas.Desk;
+
+[Collection("staged days")]
+[Trait("Size", "rest")]
+public sealed class ReopeningDays(FailingCommands gateway) : IAsyncLifetime
+{
+    private StagedDay _day = null!;
+
+    private Visitor Staff => _day.Staff;
+
+    private string Hours => $"/v1/centres/{_day.Centre}/hours";
+
+    public async Task InitializeAsync() => _day = await StagedDay.Create(gateway, gateway.Clock);
+
+    public Task DisposeAsync()
+    {
+        _day.Dispose();
+        return Task.CompletedTask;
+    }
+
+    [Fact]
+    public async Task opening_after_all_gives_back_the_special_hours_of_the_day()
+    {
+        var evening = new { date = DateOf(0), times = new[] { new { starts = "12:00", ends = "20:00" } } };
+        await gateway.Operator.Post($"{Hours}/close", evening).IsStatus(200);
+        await _day.FollowFromFirstPage("Steng i dag");
+        await Staff.Press("Steng");
+
+        await Staff.Follow("Åpne likevel");
+        Staff.Shows("Åpent 12–20");
+        await Staff.Press("Åpne likevel");
+
+        Staff.Shows("Åpent 12–20");
+    }
+
+    /// <summary>The closing takes the last evening, two evenings, and the whole course.</summary>
+    [Theory, InlineData(new[] { 3, 10 }, 10), InlineData(new[] { 1, 3, 10 }, 3), InlineData(new[] { 3, 10 }, 3)]
+    public async Task removing_a_closing_brings_evenings_back_with_one_message_and_no_changed_time(
+        int[] days,
+        int first
+    )
+    {
+        var course = await _day.AddActivity("Kurs", 18, days);
+        var mailbox = gateway.Mailbox("liv");
+        await _day.AddParticipant(course, "Liv Prøve", mailbox);
+        var link = await gateway.WaitForMailedLink(mailbox);
+        await CloseAndCancel(course, first, last: 10);
+        await gateway.FinishClosingsOf(_day.Centre);
+        await gateway.WaitForMail(mailbox, 2);
+        await Staff.Open($"{_day.Home}/apningstider");
+        await Staff.Press("Ta bort");
+
+        await Staff.Press("Åpne likevel", ($"valg-{course}", "likevel"));
+
+        Assert.Equal(("on", "on"), (await _day.StateOf(course, first), await _day.StateOf(course, 10)));
+        var mail = await gateway.WaitForMail(mailbox, 3);
+        Assert.StartsWith("Blir noe av likevel", mail.Subject, StringComparison.Ordinal);
+        var ownPage = await gateway.ReadPageBehind(link);
+        Assert.Contains("Endret etter påmeldingen: om det blir noe av.", ownPage, StringComparison.Ordinal);
+        var news = await gateway.Public.Get($"/v1/feeds/centres/{_day.Centre}");
+        var announcement = Assert.Single(news.Items).ToString();
+        Assert.DoesNotContain("Tiden er endret", announcement, StringComparison.Ordinal);
+        Assert.Contains("Det blir noe av likevel.", announcement, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_program_must_choose_and_an_evening_that_stays_cancelled_can_return_from_the_page_of_its_course()
+    {
+        var course = await _day.AddActivity("Kurs", 18, [3, 10]);
+        await CloseAndCancel(course, first: 10, last: 10);
+        var choices = new[] { new { item = course, goesAhead = false } };
+
+        await gateway
+            .Operator.Post($"{Hours}/reopen", new { date = DateOf(10) })
+            .IsProblem(409, "closing.choice_missing");
+        await gateway.Operator.Post($"{Hours}/reopen", new { date = DateOf(10), choices }).IsStatus(200);
+        Assert.Equal("cancelled", await _day.StateOf(course, 10));
+        await Staff.Open($"{_day.Home}/aktiviteter/{course}");
+        await Staff.Open(Staff.Page.QuerySelector("a[href*='/angre/']")!.GetAttribute("href")!);
+        await Staff.Press("Angre avlysningen");
+
+        Assert.Equal("on", await _day.StateOf(course, 10));
+    }
+
+    private string DateOf(int daysLater) => $"{_day.Today.AddDays(daysLater):O}";
+
+    private async Task CloseAndCancel(string item, int first, int last)
+    {
+        var choices = new[] { new { item, goesAhead = false } };
+        var closing = new
+        {
+            date = DateOf(first),
+            until = DateOf(last),
+            reason = "Oppussing",
+            choices,
+        };
+        await gateway.Operator.Post($"{Hours}/close", closing).IsStatus(200);
+    }
+}
