@@ -1,3 +1,4 @@
+using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Agendas.Desk;
