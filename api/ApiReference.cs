@@ -49,6 +49,7 @@ internal static class ApiReference
                 ["owner"] = "\"kbt\"",
                 ["name"] = "\"Årsrapport 2026.pdf\"",
                 ["versjon"] = "2",
+                ["pass"] = "\"key-k3v9x2m7q4w8.q4w8k3v9x2m7\"",
                 ["replaces"] = "\"fil-k3v9x2m7q4w8\"",
                 ["alt"] = "\"Fem mennesker rundt et bål\"",
                 ["place"] = "\"Elverum\"",

@@ -161,7 +161,7 @@ internal sealed partial record ConsultationPatch : IMergePatch
     [TimeInNorway]
     public string? Deadline { get; init; }
 
-    /// <summary>All documents. A link or title that you leave out or change is erased permanently.</summary>
+    /// <summary>All documents. Those that you leave out are erased permanently, and so is a replaced link.</summary>
     [MaxLength(100)]
     public ImmutableArray<DocumentRecord>? Documents { get; init; }
 

@@ -154,7 +154,7 @@ public class DescribingTheApi(RunningGateway gateway)
             .GetProperty("UpdatePatch")
             .GetProperty("properties");
         Assert.All(members.EnumerateObject().Where(it => !it.Value.TryGetProperty("$ref", out _)), it =>
-            Assert.Contains(it.Value.GetProperty("type").GetString(), new[] { "array", "boolean", "string" })
+            Assert.Contains(it.Value.GetProperty("type").GetString(), new[] { "array", "boolean", "integer", "string" })
         );
         Assert.DoesNotContain(Descendants(members), it =>
             it.Name == "items" && it.Value.TryGetProperty("items", out var _)

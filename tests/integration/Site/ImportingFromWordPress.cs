@@ -85,7 +85,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task a_wrongly_imported_picture_is_removed_from_unedited_posts_and_reported_until_erased()
+    public async Task a_wrongly_imported_picture_leaves_or_hides_its_post_and_is_reported_until_erased()
     {
         var centre = await gateway.CreateCentre();
         var month = Directory.CreateDirectory(Path.Combine(_folder, "uploads", "2023", "05")).FullName;
@@ -106,18 +106,16 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         foreach (var report in new[] { await Again(), await Again() })
         {
             Assert.Equal(2, report.WrongPictureCount);
-            Assert.EndsWith(
-                $"no longer shows it; erase it with DELETE {picturePath}",
-                report.SkippedItemLines[0],
-                StringComparison.Ordinal
-            );
-            Assert.EndsWith(
-                $"still shows it; erase it with DELETE {picturePath}",
-                report.SkippedItemLines[1],
-                StringComparison.Ordinal
+            Assert.All(report.SkippedItemLines.Take(2), line =>
+                Assert.EndsWith(
+                    $"no longer shows it; erase it with DELETE {picturePath}",
+                    line,
+                    StringComparison.Ordinal
+                )
             );
         }
 
+        await gateway.Public.Get(paths[0]).IsStatus(410);
         Assert.False((await gateway.Public.Get(paths[1])).Json.TryGetProperty("picture", out _));
         await gateway.Operator.Delete(picturePath).IsStatus(204);
         Assert.Equal(0, (await Again()).WrongPictureCount);

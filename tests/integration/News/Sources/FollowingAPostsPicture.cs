@@ -69,6 +69,9 @@ public sealed class FollowingAPostsPicture(RunningGateway gateway) : NewsFromSou
         await AssertHidden(photo);
         Assert.Empty(await ReadPictures());
         Assert.Equal("Våre egne ord.", Body(await Gateway.Public.Get(UpdatePath)));
+
+        // The website's versions are kept for the comparison, until staff erase the earlier ones.
+        await Edit(new { eraseEarlier = true });
         var stream = $"update/u:{_id}";
         var stored = await Gateway
             .Services.GetRequiredService<IReadModel>()

@@ -61,9 +61,9 @@ internal static class ErasingWords
 
         /// <summary>Follows the success message of a form in which the checkbox was ticked.</summary>
         public string EarlierContentIsErased => words[
-            "Det som sto før, er slettet for godt.",
-            "Det som stod før, er sletta for godt.",
-            "Earlier versions were permanently erased."];
+            "Det som sto før, er slettet for godt. Bilder som også brukes andre steder, blir stående der.",
+            "Det som stod før, er sletta for godt. Bilde som òg er i bruk andre stader, blir ståande der.",
+            "Earlier versions were permanently erased. Photos that are also used elsewhere stay there."];
 
         public string EarlierVersionsLead => words[
             "Tidligere versjoner er ikke offentlige. Dere og de som er invitert til saken, kan lese dem. Åpne en versjon for å ta den tilbake eller slette den.",

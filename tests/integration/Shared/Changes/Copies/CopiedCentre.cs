@@ -103,6 +103,11 @@ internal sealed class CopiedCentre(RunningGateway gateway, string centre, Client
         TitlesByUpdate[id] = NextTitle();
         await staff.Open($"/desk/{centre}/saker/{id}");
         await staff.Press("Lagre endringen", ("tittel-nb", TitlesByUpdate[id]), ("slett-gammelt", "on"));
+        var isAskedAboutSimilar = staff.Page.QuerySelector("input[name='slett-like']") is not null;
+        if (isAskedAboutSimilar)
+        {
+            await staff.Press("Lagre endringen");
+        }
     }
 
     /// <summary>The oldest update's, so that it often loses first one of two photos, and then its only one.</summary>
