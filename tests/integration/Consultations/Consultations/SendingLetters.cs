@@ -1,5 +1,4 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Tests.Consultations;
 

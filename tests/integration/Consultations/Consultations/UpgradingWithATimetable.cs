@@ -1,5 +1,4 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Silo.Storage.Schema;
 using NetworkBackend.Tests.Silo;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Consultations;
 using static NetworkBackend.Tests.Consultations.Example;
 
