@@ -25,6 +25,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
             .. Removal.ForFlagChange(Paused, before.State == OfferingState.Paused, after.State == OfferingState.Paused),
             .. Removal.RemovalsAndReversalsBetween(MembersOnlyRemovals(before), MembersOnlyRemovals(after)),
             .. ClosedDayRemovals.RemovalsBetween(before.Facts!.Times, after.Facts!.Times, transition.Today),
+            .. CancelledTimeRemovals.RemovalsBetween(before.Facts.Times, after.Facts.Times, transition.Today),
             .. Removal.ForListChange(NetworkRemoved, before.Facts.ShownIn ?? [], after.Facts.ShownIn ?? []),
         ];
     }
@@ -43,6 +44,12 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
                 facts with
                 {
                     Times = ClosedDayRemovals.WithDaysClosedAgain(facts.Times, removal, context.Today),
+                }
+            ),
+            CancelledTimeRemovals.Kind => Write(
+                facts with
+                {
+                    Times = CancelledTimeRemovals.WithTimeCancelledAgain(facts.Times, removal, context.Today),
                 }
             ),
             RemovedNetworks.Step when !state.RemovedFrom.HasNetwork(new NetworkId(removal.AffectedIdsOrDates)) =>

@@ -100,7 +100,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
                 " – ",
                 step.SubjectParts.Distinct().Select(it => FormatDay(it, say))
             ),
-            "delayed" => MailDates.FormatTime(step.TimeInSubjectPart(0), say),
+            "delayed" or "time-cancelled" => MailDates.FormatTime(step.TimeInSubjectPart(0), say),
             "words-removed" => RestoreWording.FieldName(step.AffectedIdsOrDates, say),
             _ => null,
         };

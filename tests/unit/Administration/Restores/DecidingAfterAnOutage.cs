@@ -24,6 +24,22 @@ public class DecidingAfterAnOutage
         Assert.Equal(isLogged, FieldText.FieldsWithRemovedWords([new("body", before)], [new("body", after)]).Any());
 
     [Fact]
+    public void a_restore_cancels_one_time_of_a_day_again_and_leaves_the_other()
+    {
+        WeeklyTime morning = new([today.DayOfWeek], new(10, 0), new(12, 0));
+        WeeklyTime evening = new([today.DayOfWeek], new(18, 0), new(20, 0));
+        WeeklyTimes backup = new([morning, evening], Exceptions: []);
+        DateTimeOffset starts = new(today, morning.Starts, TimeSpan.FromHours(1));
+        var cancelled = backup.WithTimeCancelled(today, starts, isCancelled: true, "Sykdom");
+
+        var step = Assert.Single(CancelledTimeRemovals.RemovalsBetween(backup, cancelled, today));
+        var restored = CancelledTimeRemovals.WithTimeCancelledAgain(backup, Removal.Parse(step.ErasureLogKey), today);
+
+        Assert.Equal([true, false], restored.ListedTimesOn(restored.ScheduleOn(today)).Select(it => it.IsCancelled));
+        Assert.True(Assert.Single(CancelledTimeRemovals.RemovalsBetween(cancelled, backup, today)).IsReversed);
+    }
+
+    [Fact]
     public void a_restore_repeats_added_closed_days_and_keeps_the_reason_of_earlier_ones()
     {
         var backup = WeeklyTimes.None.With(new(today, today.AddDays(1), [], Reason: "Vannskade"));
