@@ -43,7 +43,9 @@ internal sealed class ImportHistory(
         CancellationToken cancellation
     ) => posts.CopiesByDerivedId(owner, derived, cancellation);
 
-    /// <summary>The update that stands for a post, also if a source or a mirror has brought it; null if none does.</summary>
+    /// <summary>
+    /// The update that stands for a post, also if a source or a mirror has brought it; null if none does.
+    /// </summary>
     public async Task<UpdateId?> FindUpdateOfPost(
         OrganisationId owner,
         OriginalPost post,

@@ -30,8 +30,9 @@ internal static class ClosingApiRules
         new(
             [ClosingOperations.ReopenDays],
             """
-            Takes days out of the centre's closings, whose other days stay closed. Each day gets back the hours that it
-            had, and the offerings that only the closing cancelled.
+            Takes days out of the centre's closings, whose other days stay closed. Each day gets back the times that it
+            had, and the offerings that only the closing cancelled. A day with shorter hours is not closed: change its
+            exception with `PATCH /v1/centres/{id}/hours`.
 
             Each other cancellation on these days needs a choice, if the key can undo it. `closing.choice_missing` names
             the items. `goesAhead: true` undoes the cancellation: participants keep their seats, and get one message. An

@@ -53,7 +53,7 @@ internal static class ProceedingsApiRules
             | who reads | current text | earlier versions |
             |---|---|---|
             | organisers | always | all |
-            | everybody | once the activity is `reported` | the version that was current when it was reported or last saved at the desk, and later ones |
+            | everybody | once the activity is `reported` | none |
             """
         );
 

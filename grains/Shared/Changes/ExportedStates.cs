@@ -6,7 +6,9 @@ namespace NetworkBackend.Changes;
 /// <param name="Stream">The name of its stream.</param>
 internal sealed record ExportedState<TState>(string Stream, string Id, long Version, TState State);
 
-/// <summary>Replays the journal to find the resources of a type that were public at a position, and still are.</summary>
+/// <summary>
+/// Replays the journal to find the resources of a type that were public at a position, and still are.
+/// </summary>
 /// <remarks>
 /// The position only decides which resources a part has. Anybody can ask for an export at an earlier position, so
 /// their state of that time would show what has been edited out since.

@@ -21,5 +21,5 @@ internal static class ClosingRefusals
 
     public static Refusal ChoiceImpossible(string item) => new(
         RefusalKind.Conflict, "closing.choice_impossible",
-        $"The choice for `{item}` does not fit its state. Only a reopening undoes a cancellation, and only before the start. Only a closing cancels.");
+        $"The choice for `{item}` does not fit its state. Only a reopening undoes a cancellation, and only before the start. A cancelled course needs all its days. Only a closing cancels.");
 }

@@ -27,7 +27,9 @@ internal static partial class OriginalLinks
             || links.Any(it => Uri.UnescapeDataString(it).Contains(id, StringComparison.OrdinalIgnoreCase));
     }
 
-    /// <summary>True if an address's slug has a word that the update does not show, which can be an erased name.</summary>
+    /// <summary>
+    /// True if an address's slug has a word that the update does not show, which can be an erased name.
+    /// </summary>
     public static bool HasHiddenWord(string address, UpdateContent shown)
     {
         var path = HttpUrl.IsValid(address) ? new Uri(address).PathAndQuery : address;

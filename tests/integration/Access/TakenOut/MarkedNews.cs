@@ -4,7 +4,9 @@ using static NetworkBackend.Tests.Access.TakenOut.Removal;
 
 namespace NetworkBackend.Tests.Access.TakenOut;
 
-/// <summary>Each method publishes something marked in the news or a page, and returns the ways to take it out.</summary>
+/// <summary>
+/// Each method publishes something marked in the news or a page, and returns the ways to take it out.
+/// </summary>
 internal sealed class MarkedNews(Authors authors)
 {
     private const string Save = "Lagre endringen";

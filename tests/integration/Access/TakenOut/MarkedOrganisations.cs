@@ -4,7 +4,9 @@ using static NetworkBackend.Tests.Access.TakenOut.Removal;
 
 namespace NetworkBackend.Tests.Access.TakenOut;
 
-/// <summary>Each method publishes something marked in a profile or a hearing, and returns the ways to take it out.</summary>
+/// <summary>
+/// Each method publishes something marked in a profile or a hearing, and returns the ways to take it out.
+/// </summary>
 internal sealed class MarkedOrganisations(Authors authors)
 {
     public Func<Task<Removal[]>>[] Kinds => [CentreText, CentrePhoto, CentreLogo, Network, Member, Closing, Hearing];

@@ -3,7 +3,9 @@ using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Access.TakenOut;
 
-/// <summary>Staff and programs edit, replace, remove and erase marked texts, photos and files of each public kind.</summary>
+/// <summary>
+/// Staff and programs edit, replace, remove and erase marked texts, photos and files of each public kind.
+/// </summary>
 /// <remarks>
 /// These texts are left out, since they belong to the current version until they are erased:
 /// <list type="bullet">
