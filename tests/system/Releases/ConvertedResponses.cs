@@ -36,7 +36,7 @@ internal sealed class ConvertedResponses
         }
 
         var items = body["items"] as JsonArray ?? [];
-        foreach (var consultation in items.OfType<JsonObject>().Append(body).Where(it => _ids.Contains($"{it["id"]}")))
+        foreach (var consultation in items.OfType<JsonObject>().Append(body).Where(MayLoseStops))
         {
             consultation.Remove("plan");
         }
@@ -56,9 +56,18 @@ internal sealed class ConvertedResponses
         (string?)response["state"] is "drafting" or "frozen" or "signing" or "ready"
         && response["leadFinishes"] is null;
 
+    /// <summary>A consultation names its response only once that is submitted.</summary>
+    private bool MayLoseStops(JsonObject consultation)
+    {
+        var mayHaveUnfinished = (string?)consultation["state"] == "open" && consultation["response"] is null;
+        return consultation.ContainsKey("plan") && (mayHaveUnfinished || _ids.Contains($"{consultation["id"]}"));
+    }
+
+    /// <summary>The operator cannot read every draft, so its answers do not name all that is converted.</summary>
     private bool IsEntryOfConversion(JsonNode? entry)
     {
         var id = $"{entry!["stream"] ?? entry["id"]}".Split('/')[^1];
-        return _ids.Contains(id) && (long?)(entry["position"] ?? entry["seq"]) > _lastPosition;
+        var isOfConsultation = id.StartsWith("con-", StringComparison.Ordinal);
+        return isOfConsultation && (long?)(entry["position"] ?? entry["seq"]) > _lastPosition;
     }
 }

@@ -87,6 +87,7 @@ public class ConnectingAWebsite(Sandbox sandbox)
         // The website gets new ids, after staff have edited a post.
         var edited = (await client.ExternalUpdates.GetAsync(owner, "1")).Id;
         await sandbox.Operator.Patch($"/v1/updates/{edited}", new { byline = "Redaksjonen" }, IfMatch.Any);
+        posts[0] = posts[0] with { Title = "Rettet" };
         Post[] moved = [.. posts[..3].Select(it => it with { Id = $"ny-{it.Id}" })];
         await driver(key).Mirror(owner, moved);
         Assert.Equal(["Sak 2", "Rettet"], await Titles());
