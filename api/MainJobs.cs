@@ -156,12 +156,14 @@ internal static class MainJobs
                 new(
                     ConsultationOperations.SubmitResponse,
                     "Wait until the centres' leaders have signed at the desk, because a program's key cannot sign. "
-                        + "Then submit the response, which publishes it."
+                        + "Then submit the response, which makes its letter."
                 ),
                 new(ConsultationOperations.GetSubmittedFile, "Download the letter, and send it to the authority.")
                 {
                     OutputFile = "svar.docx",
+                    NeedsKey = true,
                 },
+                new(ConsultationOperations.ChangeSubmission, "Mark the letter as sent, which publishes it."),
             ]
         )
         {

@@ -48,9 +48,13 @@ internal sealed record PlanRuleRecord
     /// The numbers of days before the deadline when participants without a verdict are reminded.
     /// </summary>
     [MaxLength(20), Distinct]
-    public ImmutableArray<int> ReminderDays { get; init; } = [];
+    public ImmutableArray<int>? ReminderDays { get; init; }
 
-    public PlanRule ToRule() => new(DraftFreezeDays, CommentStopDays, SignOffStopDays, ReminderDays);
+    public PlanRule ToRule() => new(DraftFreezeDays, CommentStopDays, SignOffStopDays, ReminderDays ?? []);
+
+    /// <summary>Null if it asks for nothing, as the plan that was read does when it is sent back.</summary>
+    public PlanRule? ToChange() =>
+        this is { ReminderDays: null, DraftFreezeDays: 0, CommentStopDays: 0, SignOffStopDays: 0 } ? null : ToRule();
 }
 
 /// <summary>A consultation to register.</summary>
@@ -195,7 +199,7 @@ internal sealed partial record ConsultationPatch : IMergePatch
             Deadline is null ? null : TimeInNorwayAttribute.ParseMoment(Deadline),
             Documents is { } documents ? [.. documents.Select(it => it.ToDocument())] : null,
             Questions: null,
-            Plan?.ToRule()
+            Plan?.ToChange()
         )
         {
             Texts = ChangedTexts(),

@@ -28,6 +28,9 @@ internal sealed record MainJobStep(Operation Operation, string Instruction)
     /// <summary>True if the invited centre sends it, with its own key.</summary>
     public bool IsByInvitedCentre { get; init; }
 
+    /// <summary>True for a read of something that is not public yet.</summary>
+    public bool NeedsKey { get; init; }
+
     /// <summary>The path and query to show instead of the recorded ones, which use every filter.</summary>
     public string? Path { get; init; }
 

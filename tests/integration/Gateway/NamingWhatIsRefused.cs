@@ -126,9 +126,6 @@ public class NamingWhatIsRefused(RunningGateway gateway)
                 "source.no_such_page",
                 "source.review_changed",
                 "source.unreadable",
-                "weekly.closed_days",
-                "weekly.exception_past",
-                "weekly.overlap",
             ],
             Explanations.All.Errors.Keys.Except(_endpoints.SelectMany(Answered)).Order()
         );

@@ -35,7 +35,7 @@ internal sealed class CallExample(FieldTable fields, Examples examples, Referenc
         {
             Path = step.Path ?? recorded.Path,
             Body = step.Body is null ? recorded.Body : JsonNode.Parse(step.Body),
-            WithKey = step.Path is null && recorded.WithKey,
+            WithKey = step.NeedsKey || (step.Path is null && recorded.WithKey),
         };
         return RenderCodeBlock("request", CurlCommand.Build(operation, call, step));
     }

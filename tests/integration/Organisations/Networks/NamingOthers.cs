@@ -47,14 +47,14 @@ public class NamingOthers(RunningGateway gateway)
             "consultations",
             Named.Centre,
             Patch: null,
-            WaitingTypes.Joined,
+            WaitingTypes.Signature,
             LeaveText
         ),
         ["member as party and speaker"] = new(
             "consultations",
             Named.Member,
             Patch: null,
-            WaitingTypes.Joined,
+            WaitingTypes.Signature,
             LeaveText
         ),
 
