@@ -92,7 +92,10 @@ internal sealed class Authors(RunningGateway gateway, SmallNetwork network, Visi
     {
         using var json = body is null ? null : JsonContent.Create(body);
         var reply = await Program.Send(method, $"/v1/{path}", json, IfMatch.Any);
-        Assert.True(reply.Status < 300, $"{method} {path}: {reply.Said()}");
+        if (reply.Status >= 300)
+        {
+            Assert.Fail($"{method} {path}: {reply.Said()}");
+        }
     }
 
     /// <summary>Replaces the version that is there now.</summary>
