@@ -44,7 +44,7 @@ internal sealed class Authors(RunningGateway gateway, SmallNetwork network, Visi
         return authors;
     }
 
-    public static byte[] Pdf(string words) => Encoding.ASCII.GetBytes($"%PDF-1.4\n% {words}\n");
+    private static byte[] Pdf(string words) => Encoding.ASCII.GetBytes($"%PDF-1.4\n% {words}\n");
 
     public void Dispose() => staff.Dispose();
 

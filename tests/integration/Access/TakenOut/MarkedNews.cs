@@ -1,4 +1,5 @@
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Files;
 using static NetworkBackend.Tests.Access.TakenOut.Authors;
 using static NetworkBackend.Tests.Access.TakenOut.Removal;
 
@@ -154,7 +155,7 @@ internal sealed class MarkedNews(Authors authors)
         [
             AtDesk("file removed", () => authors.Save(page, button, ("uten-fil", file))),
             AtDesk("file replaced", () =>
-                authors.Save(page, button, ($"fil-ny-{file}", new NamedFile(Pdf(Clean), "Program.pdf")))
+                authors.Save(page, button, ($"fil-ny-{file}", new NamedFile(Papers.Pdf(Clean), "Program.pdf")))
             ),
             ByProgram("file removed", () => authors.Patch(path, new { files = Array.Empty<string>() })),
             ByProgram("file replaced", async () =>
