@@ -215,10 +215,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
                 label
             );
             var outcome = await grain.RegisterByName(
-                DemoSteps.CommandFor("enter", $"{activity.Id}/{number}") with
-                {
-                    IsFromDesk = true,
-                },
+                DemoSteps.CommandFor("enter", $"{activity.Id}/{number}"),
                 registration,
                 cancellation
             );

@@ -326,10 +326,10 @@ internal static class ActivityApiRules
             open and after the activity, unless it is postponed or cancelled. They can cancel a registration that they
             added after the last day began; it then leaves the counts.
 
-            A key without `registrations.read` gets `409 registration.not_open` unless the activity is `open` or `full`.
-            Neither `signUpUntil` nor the activity's start stops an organiser's key, so a public form should check
-            `join` in the [agenda](/docs/agenda#listAgenda). An open activity that is changed to need a referral stays
-            `open`, so such a key still gets `201`.
+            A key without `registrations.read` adds people only while the site takes sign-ups: the activity is `open` or
+            `full`, and `signUpUntil`, or else its start, has not passed. Otherwise it gets `409 registration.not_open`. It
+            can still correct, cancel and erase its registrations. To close your own form in time, read `join` in the
+            [agenda](/docs/agenda#listAgenda).
             """
         );
 
@@ -364,8 +364,8 @@ internal static class ActivityApiRules
             is too large for the free seats is skipped at most `mostPasses` times; after that, free seats are kept for
             it.
 
-            If no e-mail reaches somebody who was signed up on the site or at the desk, the offer lasts until that
-            start, so that staff can call. `offerExpires` shows it. This does not apply to the API's registrations.
+            If no e-mail reaches a participant who has a `phone`, the offer lasts until that start, so that staff can
+            call. `offerExpires` shows it.
             """
         );
 

@@ -53,7 +53,7 @@ public sealed partial record MailChoice(
 [GenerateSerializer, Immutable, Alias("undelivered-mail")]
 public sealed partial record UndeliveredMail(RegistrationId Registration, MailTrouble Trouble)
 {
-    /// <summary>True if organisers have contacted the participant since the last e-mail was given up.</summary>
+    /// <summary>True if organisers have contacted the participant about every e-mail that has not arrived.</summary>
     [Id(0)]
     public bool IsFollowedUp { get; init; }
 }

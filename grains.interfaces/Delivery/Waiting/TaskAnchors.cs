@@ -42,6 +42,9 @@ public static class TaskAnchors
     /// <summary>A centre's telephone number and address.</summary>
     public const string Address = "besoksadresse";
 
+    /// <summary>The participants whose note or answers have changed.</summary>
+    public const string ChangedNeeds = "nye-opplysninger";
+
     /// <summary>The participants whom staff should call.</summary>
     public const string Calls = "ring";
 
@@ -100,6 +103,7 @@ public static class TaskAnchors
             WaitingTypes.PlaceUnknown or WaitingTypes.PlaceAmbiguous => Address,
             WaitingTypes.Call or WaitingTypes.Unheard => Calls,
             WaitingTypes.Untold or WaitingTypes.Duplicate => FollowUps,
+            WaitingTypes.NeedsChanged => ChangedNeeds,
             WaitingTypes.Invitation => Invitation,
             WaitingTypes.Reshaped => Changes,
             _ => null,

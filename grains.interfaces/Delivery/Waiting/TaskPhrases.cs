@@ -134,6 +134,10 @@ public sealed class TaskPhrases(string language)
             "Påmeldt to ganger? Snakk med personen før dere melder av",
             "Påmeld to gonger? Snakk med personen før de melder av",
             "Possible duplicate sign-up. Check with the participant before cancelling"],
+        WaitingTypes.NeedsChanged => this[
+            "Les nye opplysninger fra en deltaker",
+            "Les nye opplysningar frå ein deltakar",
+            "Read a participant’s updated details"],
         WaitingTypes.RingFirst => this[
             "Nettsiden ber folk ringe først. Skriv om det blir noe av, og hvor",
             "Nettsida ber folk ringje først. Skriv om det blir noko av, og kvar",

@@ -60,7 +60,7 @@ public sealed partial record WaitingTask(
 
     /// <summary>
     /// The number of the latest change that the task tells of. Each further change makes it a new task.
-    /// For a call, it is a digest of <see cref="Parts"/>, and has no order.
+    /// With <see cref="Parts"/>, it is their digest, and has no order.
     /// </summary>
     [Id(6)]
     public int? Change { get; init; }
@@ -85,7 +85,7 @@ public sealed partial record WaitingTask(
     [Id(20)]
     public int TimesMovedEarlier { get; init; }
 
-    /// <summary>Opaque keys of the calls and reminders that the task stands for. Each is e-mailed once.</summary>
+    /// <summary>Opaque keys of the calls, reminders or changes in the task. Each is e-mailed once.</summary>
     [Id(25)]
     public ImmutableArray<string> Parts { get; init; } = [];
 
@@ -314,6 +314,9 @@ public static class WaitingTypes
 
     /// <summary>Contact somebody who seems to have signed up twice.</summary>
     public const string Duplicate = "activity.duplicate";
+
+    /// <summary>Read a participant's changed note or answers, such as an allergy.</summary>
+    public const string NeedsChanged = "activity.needs_changed";
 
     /// <summary>Say where coming activities and offerings are, and who may come.</summary>
     public const string Unclear = "agenda.unclear";

@@ -138,13 +138,6 @@ public sealed partial record Command(Caller By, string Id, string Fingerprint, l
     [Id(1)]
     public bool IsFromDesk { get; init; }
 
-    /// <summary>True if a visitor gave it with a form of the site.</summary>
-    [Id(2)]
-    public bool IsFromPublicForm { get; init; }
-
-    /// <summary>True if a person gave it with a form, and not a program.</summary>
-    public bool IsFromForm => IsFromDesk || IsFromPublicForm;
-
     /// <summary>A further command that this one causes. It is repeated with it, and expects no version.</summary>
     public Command Step(string name) => this with { Id = $"{Id}:{name}", Expected = null };
 }

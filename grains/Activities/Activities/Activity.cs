@@ -522,7 +522,6 @@ internal sealed partial record Activity
                         IsConcealed = registered.IsConcealed,
                         EnteredWith = registered.EnteredWith,
                         IsAddedLate = registered.IsAddedLate,
-                        IsFromForm = registered.IsFromForm,
                         EarlierMessageCount = Messages.All.Length,
                         DuplicateOf = registered.DuplicateOf is { } same
                             ? Seats.FindRegistration(same)?.DuplicateOf ?? same

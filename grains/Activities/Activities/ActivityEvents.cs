@@ -314,7 +314,7 @@ internal sealed record Registered(
     /// <summary>A registration that seems to be the same person's.</summary>
     public RegistrationId? DuplicateOf { get; init; }
 
-    /// <inheritdoc cref="Seating.Registration.IsFromForm"/>
+    /// <summary>True if an earlier release took it on the site or at the desk. It decides nothing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsFromForm { get; init; }
 }

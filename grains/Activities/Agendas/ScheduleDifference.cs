@@ -38,8 +38,9 @@ internal sealed record ScheduleDifference(ScheduleAspects Aspects, ChangedDays D
     [JsonIgnore]
     public bool IsRestoration => Days.AreRestored && ConcernsOnlyDays;
 
-    private bool ConcernsOnlyDays =>
-        (Aspects & ~(ScheduleAspects.State | ScheduleAspects.Time)) == ScheduleAspects.None;
+    /// <summary>True if it changes only when some days are, or whether they take place.</summary>
+    [JsonIgnore]
+    public bool ConcernsOnlyDays => (Aspects & ~(ScheduleAspects.State | ScheduleAspects.Time)) == ScheduleAspects.None;
 
     /// <summary>True if a later change leaves everything as it was before this one.</summary>
     public bool IsUndoneBy(ScheduleDifference later) =>

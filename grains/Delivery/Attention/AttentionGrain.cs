@@ -154,13 +154,12 @@ internal sealed class AttentionGrain(
         CancellationToken cancellation
     )
     {
-        var troubles = await mails.TroublesByRecipient([.. among.Select(it => it.Value)], cancellation);
-        var followedUp = troubles.IsEmpty ? [] : await mails.FollowedUpRecipients(cancellation);
+        var troubles = await mails.FindWorstTroubles([.. among.Select(it => it.Value)], cancellation);
         return
         [
-            .. troubles.Select(it => new UndeliveredMail(new RegistrationId(it.Key), it.Value)
+            .. troubles.Select(it => new UndeliveredMail(new RegistrationId(it.RecipientKey), it.Trouble)
             {
-                IsFollowedUp = followedUp.Contains(it.Key),
+                IsFollowedUp = it.IsFollowedUp,
             }),
         ];
     }

@@ -18,6 +18,10 @@ internal sealed record QueuedMail(
     DateTimeOffset DueAt
 );
 
+/// <summary>Why a recipient may not have an e-mail.</summary>
+/// <param name="IsFollowedUp">True if organisers have told them in a call.</param>
+internal sealed record RecipientTrouble(string RecipientKey, MailTrouble Trouble, bool IsFollowedUp);
+
 /// <summary>
 /// The e-mails that have not arrived yet. Each has its own attempts, so that one that is not accepted never delays the
 /// others. A message is removed after the mail server has accepted it: after a crash in between it is sent again, as
@@ -210,28 +214,37 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         CancellationToken cancellation
     )
     {
-        var troubles = ImmutableDictionary<string, MailTrouble>.Empty;
+        var troubles = await FindWorstTroubles(recipients, cancellation);
+        return troubles.ToImmutableDictionary(it => it.RecipientKey, it => it.Trouble);
+    }
+
+    /// <summary>One for each recipient who may not have an e-mail. One that no call has settled is the worst.</summary>
+    public async Task<ImmutableArray<RecipientTrouble>> FindWorstTroubles(
+        IReadOnlyCollection<string> recipients,
+        CancellationToken cancellation
+    )
+    {
+        List<RecipientTrouble> troubles = [];
         foreach (var some in mailSender.IsConfigured ? recipients.Chunk(AtOnce) : [])
         {
             var mails = await readModel.Query(
-                Statements.WithInList("SELECT recipient, at, attempts, next FROM mail WHERE recipient IN", some),
-                row =>
-                    (
-                        Recipient: row.Text("recipient"),
-                        Trouble: TroubleIn(row),
-                        IsOpen: row.Long("attempts") != ParticipantMail.FollowedUp
-                    ),
+                Statements.WithInList("SELECT recipient, at, next, followed_up FROM mail WHERE recipient IN", some),
+                row => new RecipientTrouble(
+                    row.Text("recipient"),
+                    TroubleIn(row),
+                    IsFollowedUp: row.TimeOrNull("followed_up") == row.Time("at")
+                ),
                 cancellation
             );
-            troubles = troubles.AddRange(
+            troubles.AddRange(
                 from mail in mails
                 where mail.Trouble != MailTrouble.None
-                group mail by mail.Recipient into mine
-                select KeyValuePair.Create(mine.Key, mine.MaxBy(it => (it.IsOpen, it.Trouble)).Trouble)
+                group mail by mail.RecipientKey into mine
+                select mine.MaxBy(it => (!it.IsFollowedUp, it.Trouble))!
             );
         }
 
-        return troubles;
+        return [.. troubles];
 
         MailTrouble TroubleIn(IRow row)
         {
@@ -243,19 +256,6 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             return row.Time("at") < clock.Now() - late ? MailTrouble.Delayed : MailTrouble.None;
         }
     }
-
-    /// <summary>The participants whom organisers have contacted about all e-mails that have not arrived.</summary>
-    public Task<ImmutableArray<string>> FollowedUpRecipients(CancellationToken cancellation) =>
-        readModel.Query(
-            $"""
-            SELECT DISTINCT m.recipient AS recipient FROM mail m
-            WHERE m.attempts = {ParticipantMail.FollowedUp}
-              AND NOT EXISTS (SELECT 1 FROM mail o WHERE o.recipient = m.recipient AND o.attempts <> m.attempts
-                AND (o.next IS NULL OR o.at < {clock.Now() - late}))
-            """,
-            row => row.Text("recipient"),
-            cancellation
-        );
 
     /// <summary>
     /// The coming activities of an organiser for which somebody may not have received the latest e-mail. A change never
@@ -278,7 +278,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             $"""
             SELECT DISTINCT a.id FROM mail m JOIN registrant r ON r.registration = m.recipient JOIN activity_row a ON a.id = r.activity
               JOIN activity_label l ON l.activity = a.id AND l.kind = {"any.party"} AND l.value = {organiser.Value}
-            WHERE m.type <> {ParticipantMail.LostLink} AND m.attempts <> {ParticipantMail.FollowedUp} AND a.ends > {now}
+            WHERE m.type <> {ParticipantMail.LostLink} AND (m.followed_up IS NULL OR m.followed_up <> m.at) AND a.ends > {now}
               AND (m.next IS NULL OR (m.at < {lateBefore} AND (a.dated < {soonUntil} OR m.type = {ParticipantMail.Reshaped})))
             ORDER BY a.id
             """,

@@ -17,8 +17,8 @@ namespace NetworkBackend.Attention;
 /// <para>The time to accept also starts again when a delayed e-mail is finally sent, and the e-mail states the new
 /// deadline. An e-mail counts as delayed if an earlier attempt to send it was refused, or if it has waited for more
 /// than 15 minutes.</para>
-/// <para>If the person has no e-mail address, or the server stops retrying the e-mail, an offer from the site or the
-/// desk waits for a call until the next day of the activity begins. Any other expires at its current deadline.</para>
+/// <para>If the person has no e-mail address, or the server stops retrying the e-mail, the offer waits for a call
+/// until the next day of the activity begins. Without a telephone number, it expires at its current deadline.</para>
 /// <para>The reference of <c>POST /v1/activities/{id}/registrations</c> says when an offer ends at the latest.</para>
 /// </remarks>
 internal sealed class SignUpMailer(
@@ -40,6 +40,9 @@ internal sealed class SignUpMailer(
 
     /// <summary>Sorts after all registrations.</summary>
     private const string AfterAll = "~";
+
+    /// <summary>A confirmation that follows an offer within this time leaves its deadline as it is.</summary>
+    private static readonly TimeSpan minExtension = TimeSpan.FromMinutes(15);
 
     /// <summary>
     /// Queues the reminders of the next day's activities and course days, once a day. Whoever has no seat then gets
@@ -251,15 +254,15 @@ internal sealed class SignUpMailer(
         var isDelayed = tellsOfSeat && queue.IsDelayed(mail);
 
         // An offer stops waiting for a call when a message arrives after all, such as the one to a corrected address.
-        var replacesCall =
-            registration.WaitsForCall || (registration.IsFromForm && mail.Type == ParticipantMail.SignedUp);
-        if (registration.OfferExpires is null || !(isDelayed || replacesCall))
+        var mustStateDeadline = isDelayed || registration.WaitsForCall;
+        if (registration.OfferExpires is null || !(mustStateDeadline || mail.Type == ParticipantMail.SignedUp))
         {
             return null;
         }
 
         var deadline = await grains.Activity(activity).PreviewRestartedOfferDeadline(registration.Id, cancellation);
-        return deadline is { } until ? new(registration.Id, until) : null;
+        var givesMoreTime = deadline - registration.OfferExpires > minExtension;
+        return deadline is { } until && (mustStateDeadline || givesMoreTime) ? new(registration.Id, until) : null;
     }
 
     /// <summary>Other sign-ups are mentioned only to a mailbox that gets their e-mail anyway.</summary>

@@ -27,6 +27,7 @@ internal sealed class SmsQueries(Registrants registrants, TimeProvider clock) : 
             string?[] parts =
             [
                 ComposeNews(schedule, recipient, language),
+                recipient.Registration.State == RegistrationState.Waitlisted ? WaitingListNotice(say) : null,
                 recipient.HasMessage ? RequestToCall(say) : null,
                 query.Sender is { } sender ? Signature(sender, say) : null,
             ];
@@ -91,6 +92,14 @@ internal sealed class SmsQueries(Registrants registrants, TimeProvider clock) : 
             { HasMessage: true } => ParticipantMail.MessageTypeFor(""),
             _ => ParticipantMail.SignedUp,
         };
+
+    /// <summary>The next time alone would read as an invitation to come.</summary>
+    private static string WaitingListNotice(PhraseSelector say) =>
+        say[
+            "Du står på venteliste, og har ikke plass.",
+            "Du står på venteliste, og har ikkje plass.",
+            "You are on the waiting list and do not have a place."
+        ];
 
     /// <summary>The organisers' message is not in the text, so the recipient has to ask for it.</summary>
     private static string RequestToCall(PhraseSelector say) =>

@@ -67,6 +67,13 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
             EnglishTitle = activity.Profile.Language == "en" ? activity.Profile.Title : null,
         };
 
+    /// <summary>Each further part makes it a new task, also for staff who have seen it.</summary>
+    public static WaitingTask WithParts(WaitingTask task, ImmutableArray<string> parts)
+    {
+        var digest = SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(parts)));
+        return task with { Parts = parts, Change = BitConverter.ToInt32(digest) & int.MaxValue };
+    }
+
     /// <summary>
     /// What others have moved, cancelled, changed or said no to, until the last day has begun. A recent no or
     /// cancellation stays longer, because it may have come just before the start, or after it.
@@ -217,16 +224,10 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
         return calls;
     }
 
-    /// <summary>Each further offer and each reminder makes it a new task, also for staff who have seen it.</summary>
     private static WaitingTask CallTask(ActivityView activity, RegistrationView[] offers)
     {
         var reminders = offers.Where(it => it.IsCallOverdue).Select(it => $"remind {it.Id}");
-        ImmutableArray<string> parts = [.. offers.Select(it => $"call {it.Id}"), .. reminders];
-        var digest = SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(parts)));
-        return TaskOf(WaitingTypes.Call, activity, offers.Min(it => it.OfferExpires)) with
-        {
-            Parts = parts,
-            Change = BitConverter.ToInt32(digest) & int.MaxValue,
-        };
+        var task = TaskOf(WaitingTypes.Call, activity, offers.Min(it => it.OfferExpires));
+        return WithParts(task, [.. offers.Select(it => $"call {it.Id}"), .. reminders]);
     }
 }

@@ -2,6 +2,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Waiting;
 
@@ -21,7 +22,8 @@ internal sealed class ParticipantTasks(
     {
         Caller editor = new(Person: null, centre, Role.Editor, Scopes: [], Key: null);
         List<WaitingTask> tasks = [];
-        foreach (var id in await followUps.ActivitiesWithFollowUps(centre, clock.GetUtcNow(), cancellation))
+        var hasMail = mailSender.IsConfigured;
+        foreach (var id in await followUps.ActivitiesWithFollowUps(centre, hasMail, clock.GetUtcNow(), cancellation))
         {
             tasks.AddRange(await ListFor(id, editor, cancellation));
         }
@@ -30,6 +32,12 @@ internal sealed class ParticipantTasks(
         if (!ParticipantAccess.CanReadParticipantsOf(by, [centre]))
         {
             tasks.RemoveAll(it => it.Type == WaitingTypes.Duplicate);
+        }
+
+        // A key that only writes could guess a note, and learn from this task whether it differed.
+        if (!by.MayReadRegistrations())
+        {
+            tasks.RemoveAll(it => it.Type == WaitingTypes.NeedsChanged);
         }
 
         var unclear = await grains.AgendaQueries.Unclear(editor, centre, cancellation);
@@ -103,14 +111,32 @@ internal sealed class ParticipantTasks(
             .Programme.Select(it => (DateTimeOffset?)it.Starts)
             .Concat([activity.Starts, activity.MovedFrom]);
         var deadline = starts.Where(it => it > clock.GetUtcNow()).Min();
-        var types = open.Select(it =>
-                it.Kind is FollowUpKind.Change or FollowUpKind.Message ? WaitingTypes.Untold : WaitingTypes.Duplicate
-            )
-            .Distinct();
+        return open.GroupBy(it => TaskTypeOf(it.Kind)).Select(it => FollowUpTask(it.Key, it, activity, deadline));
+    }
 
+    private static string TaskTypeOf(FollowUpKind kind) =>
+        kind switch
+        {
+            FollowUpKind.Change or FollowUpKind.Message => WaitingTypes.Untold,
+            FollowUpKind.Needs => WaitingTypes.NeedsChanged,
+            _ => WaitingTypes.Duplicate,
+        };
+
+    private static WaitingTask FollowUpTask(
+        string type,
+        IEnumerable<ParticipantFollowUp> open,
+        ActivityView activity,
+        DateTimeOffset? nextStart
+    )
+    {
         // A call about a change is due at once, because people make plans and travel.
-        return types.Select(type =>
-            ActivityTasks.TaskOf(type, activity, type == WaitingTypes.Untold ? activity.Changed : deadline)
-        );
+        var task = ActivityTasks.TaskOf(type, activity, type == WaitingTypes.Untold ? activity.Changed : nextStart);
+        if (type != WaitingTypes.NeedsChanged)
+        {
+            return task;
+        }
+
+        // The keys are stored with the staff's e-mail settings, so they name no registration.
+        return ActivityTasks.WithParts(task, [.. open.Select(it => $"needs {activity.Id} {it.NeedsChangedAt:O}")]);
     }
 }

@@ -111,6 +111,7 @@ public class PressingButtons(RunningGateway gateway)
         foreach (var name in new[] { "Åse", "Ola" })
         {
             await kari.Press("Legg til", ("knapp", null), ("navn", name));
+            await kari.Press("Kryss av");
         }
 
         await gateway.Begin($"/v1/activities/{activity.Split('/')[^1]}");

@@ -111,10 +111,10 @@ internal sealed class StagedDay(RunningGateway gateway, SetClock clock, string c
         return created.Text("id");
     }
 
-    public async Task AddParticipant(string activity, string name, string contact)
+    public async Task AddParticipant(string activity, string name, string contact, bool hasCome = false)
     {
         await OpenList(activity);
-        await Staff.Press("Legg til", ("navn", name), ("kontakt", contact));
+        await Staff.Press(hasCome ? "Legg til og kryss av" : "Legg til", ("navn", name), ("kontakt", contact));
     }
 
     public Task OpenList(string activity) => Staff.Open($"{Home}/aktiviteter/{activity}/folk");

@@ -91,8 +91,8 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
     private async Task KeepTheList(IPage page)
     {
         await page.GotoAsync($"{Desk}/aktiviteter/{_activity}/folk");
-        await Submit(page, "Legg til", ("navn", "Torvald Moe"), ("kontakt", "torvald@senteret.example"));
-        await Submit(page, "Legg til", ("navn", "Gunnhild Vik"), ("kontakt", "gunnhild@senteret.example"));
+        await Submit(page, "Legg til og kryss av", ("navn", "Torvald Moe"), ("kontakt", "torvald@senteret.example"));
+        await Submit(page, "Legg til og kryss av", ("navn", "Gunnhild Vik"), ("kontakt", "gunnhild@senteret.example"));
         await OpenFormOfFirstPerson(page, "Rett");
         await Submit(page, "Lagre endringen", ("navn", "Gunnhild Wik"), ("epost", "gunnhild@"));
         await Submit(page, "Lagre endringen", ("epost", "gunnhild.wik@senteret.example"));

@@ -173,10 +173,10 @@ internal static class SignUpWords
             "Kursbeviset har navnet ditt, og alle med denne lenken kan hente det. Lenken viser ikke telefon, e-post eller det du har skrevet. Vil du se eller rette det, så si fra til dem som arrangerer.",
             "Kursbeviset har namnet ditt, og alle med denne lenka kan hente det. Lenka viser ikkje telefon, e-post eller det du har skrive. Vil du sjå eller rette det, så sei frå til dei som arrangerer.",
             "Anyone with this link can download the certificate, which shows your name. The link does not show your phone number, e-mail address or anything you wrote. To see or change these details, contact the organisers."];
-        public string OrganisersAreNotNotified => words[
-            "De som arrangerer, får ikke varsel om det du skriver her. Ring hvis du trenger svar.",
-            "Dei som arrangerer, får ikkje varsel om det du skriv her. Ring om du treng svar.",
-            "The organisers are not notified of what you write here. Please call if you need an answer."];
+        public string OrganisersAreNotified => words[
+            "Endrer du dette før aktiviteten er over, får de som arrangerer, varsel. Ring hvis det haster, eller hvis du trenger svar.",
+            "Endrar du dette før aktiviteten er over, får dei som arrangerer, varsel. Ring om det hastar, eller om du treng svar.",
+            "The organisers are notified if you change this before the activity ends. Please call if it is urgent or you need an answer."];
         public string MakeNewLink => words["Lag ny lenke", "Lag ny lenke", "Create a new link"];
         public string Appointment => words["Avtale", "Avtale", "Appointment"];
         public string NoThanks => words["Nei takk", "Nei takk", "No, thank you"];

@@ -22,6 +22,10 @@ public sealed partial record UntoldChange(
     /// <summary>True if it is a cancellation that was undone on the same day, before any call was recorded.</summary>
     [Id(1)]
     public bool IsUndone { get; init; }
+
+    /// <summary>True if all its dates, old and new, are over, so that nobody needs to hear of it.</summary>
+    [Id(2)]
+    public bool IsOver { get; init; }
 }
 
 /// <summary>A call that an organiser has recorded, and can undo.</summary>

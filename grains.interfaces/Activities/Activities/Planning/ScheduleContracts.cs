@@ -50,11 +50,14 @@ public enum FollowUpKind
     /// <summary>Before release 0.6.0, this was a repeated sign-up without a seat of its own.</summary>
     Converted,
 
-    /// <summary>An e-mail to them was given up. The mail queue lists these people.</summary>
+    /// <summary>An e-mail to them is delayed, or was given up. The mail queue lists these people.</summary>
     Undelivered,
 
     /// <summary>The organisers have sent a message, and no e-mail has carried it to them.</summary>
     Message,
+
+    /// <summary>Their note or answers have changed, and no organiser has read them since.</summary>
+    Needs,
 }
 
 /// <summary>A participant whom organisers should contact.</summary>
@@ -63,13 +66,17 @@ public enum FollowUpKind
 [GenerateSerializer, Immutable, Alias("participant-follow-up")]
 public sealed partial record ParticipantFollowUp(RegistrationId Id, FollowUpKind Kind)
 {
-    /// <summary>When the organiser opened the list. A call settles no later e-mail. Null means now.</summary>
+    /// <summary>When the organiser opened the list. A tick settles nothing later. Null means now.</summary>
     [Id(0)]
     public DateTimeOffset? ListedAt { get; init; }
 
     /// <summary>True if the change is <see cref="UntoldChange.IsUndone"/>, so that it matters only to those who heard of it.</summary>
     [Id(1)]
     public bool IsOptional { get; init; }
+
+    /// <summary>For <see cref="FollowUpKind.Needs"/>: the time of the latest change.</summary>
+    [Id(2)]
+    public DateTimeOffset? NeedsChangedAt { get; init; }
 }
 
 /// <summary>Moves or drops one day of a course, unless attendance is recorded for it.</summary>

@@ -40,17 +40,14 @@ public interface IActivityRegistrations : IGrainWithStringKey
     );
 
     /// <summary>
-    /// The same for somebody who may stand at the door, on a seat reserved for <paramref name="centre"/> if it has any.
-    /// If attendance can be recorded for the day, it is, also if it is full; for a course, only from three hours before
-    /// the day's meeting. A repeated command completes an interrupted one.
+    /// The same for a centre's staff. Somebody who has come is also checked in, if attendance can be recorded for the
+    /// day; for a course, only from three hours before the day's meeting. A repeated command completes an interrupted
+    /// one.
     /// </summary>
-    [Alias("register-and-record-attendance")]
-    Task<Outcome<RegistrationView>> RegisterAndRecordAttendance(
+    [Alias("add-participant")]
+    Task<Outcome<RegistrationView>> AddParticipant(
         Command command,
-        OrganisationId centre,
-        RegistrantDetails details,
-        int party,
-        DateOnly? day,
+        ParticipantAddition addition,
         CancellationToken cancellation
     );
 

@@ -42,7 +42,7 @@ public sealed partial record RegistrationActions(RegistrationId Id, ImmutableArr
 
 /// <summary>What a caller can do with participants now.</summary>
 /// <param name="Registrations">Those of the requested registrations that the caller may manage.</param>
-/// <param name="ChecksInAddedPeople">True if <see cref="IActivityRegistrations.RegisterAndRecordAttendance"/> also records attendance.</param>
+/// <param name="ChecksInAddedPeople">True if <see cref="ParticipantAddition.HasCome"/> records attendance now.</param>
 [GenerateSerializer, Immutable, Alias("participant-actions")]
 public sealed partial record ParticipantActions(
     ImmutableArray<RegistrationActions> Registrations,

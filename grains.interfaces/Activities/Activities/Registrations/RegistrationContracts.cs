@@ -215,9 +215,12 @@ public sealed partial record RegistrationView(
     [Id(11)]
     public bool IsAddedLate { get; init; }
 
-    /// <summary>True if it was made on the site or at the desk; false for programs, and before 0.12.0.</summary>
+    /// <summary>
+    /// True for an unreached offer to somebody with a telephone number. It lasts until the activity, or the course's
+    /// next day, begins.
+    /// </summary>
     [Id(12)]
-    public bool IsFromForm { get; init; }
+    public bool WaitsForCall { get; init; }
 
     /// <summary>True for an offer without an address or a mail server, or after a refused e-mail.</summary>
     [Id(13)]
@@ -232,9 +235,6 @@ public sealed partial record RegistrationView(
     /// <summary>True if the person is erased, so that only an anonymous row is left.</summary>
     [Id(30)]
     public bool IsErased { get; init; }
-
-    /// <summary>True if the offer lasts until the activity, or the course's next day, begins.</summary>
-    public bool WaitsForCall => IsFromForm && IsOfferUnreached;
 
     /// <summary>Those of <see cref="Repeats"/> that are not in the list by themselves.</summary>
     public ImmutableArray<RepeatedSignUp> SeatlessRepeats =>

@@ -9,15 +9,15 @@ internal sealed class AllowedRegistrationActions(Activity activity, Caller by, D
     public bool ChecksInAddedPeople =>
         activity.CheckTakesAttendance(day, now) is null && !activity.Schedule.IsBetweenDays(now);
 
-    public ImmutableArray<RegistrationAction> For(RegistrationId id, bool isOwn = false, bool isUnreached = false) =>
+    public ImmutableArray<RegistrationAction> For(RegistrationId id, bool isOwn = false, bool waitsForCall = false) =>
         activity.Seats.FindRegistration(id) is { } registration
-            ? [.. Enum.GetValues<RegistrationAction>().Where(it => Allows(it, registration, isOwn, isUnreached))]
+            ? [.. Enum.GetValues<RegistrationAction>().Where(it => Allows(it, registration, isOwn, waitsForCall))]
             : [];
 
-    private bool Allows(RegistrationAction action, Registration registration, bool isOwn, bool isUnreached) =>
+    private bool Allows(RegistrationAction action, Registration registration, bool isOwn, bool waitsForCall) =>
         action switch
         {
-            RegistrationAction.AcceptOffer => HasEffect(activity.AcceptSeatOffer(registration.Id, now, isUnreached)),
+            RegistrationAction.AcceptOffer => HasEffect(activity.AcceptSeatOffer(registration.Id, now, waitsForCall)),
 
             // Confirming would not take an offered seat, while accepting answers both questions.
             RegistrationAction.Confirm => registration.State != RegistrationState.Offered

@@ -28,11 +28,11 @@ internal sealed class ParticipantActionReader(
             }
         }
 
-        var unreached = await offers.FindAmong(managed.Select(it => it.Id), cancellation);
+        var waiting = await offers.FindWaitingForCall(managed.Select(it => it.Id), cancellation);
         AllowedRegistrationActions allowed = new(activity.State, by, query.Day, activity.Now);
         var registrations = managed.Select(it => new RegistrationActions(
             it.Id,
-            allowed.For(it.Id, it.IsOwn, unreached.Contains(it.Id))
+            allowed.For(it.Id, it.IsOwn, waiting.Contains(it.Id))
         ));
         return new([.. registrations], managesAll && allowed.ChecksInAddedPeople);
     }

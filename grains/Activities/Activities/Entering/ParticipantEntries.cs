@@ -46,22 +46,16 @@ internal sealed class ParticipantEntries(
         return await views.ViewOfEnteredRegistration(command.By, sentRegistration, outcome, cancellation);
     }
 
-    /// <inheritdoc cref="IActivityRegistrations.RegisterAndRecordAttendance"/>
-    public async Task<Outcome<RegistrationView>> RegisterAndRecordAttendance(
+    /// <inheritdoc cref="IActivityRegistrations.AddParticipant"/>
+    public async Task<Outcome<RegistrationView>> AddParticipant(
         Command command,
-        OrganisationId centre,
-        RegistrantDetails details,
-        int party,
-        DateOnly? day,
+        ParticipantAddition addition,
         CancellationToken cancellation
     )
     {
-        var entered = await RegisterByName(
-            command,
-            activity.State.NewRegistrationByCentre(centre, details, party),
-            cancellation
-        );
-        if (!entered.Succeeded || activity.State.Schedule.IsBetweenDays(activity.Now))
+        var registration = activity.State.NewRegistrationByCentre(addition.Centre, addition.Details, addition.Party);
+        var entered = await RegisterByName(command, registration, cancellation);
+        if (!entered.Succeeded || !addition.HasCome || activity.State.Schedule.IsBetweenDays(activity.Now))
         {
             return entered;
         }
@@ -71,7 +65,7 @@ internal sealed class ParticipantEntries(
         var stepCommand = pseudonyms.WithDigestedFingerprint(command).Step("attend");
         var attended = await activity.RecordDecision(
             stepCommand,
-            it => it.RecordAttendance(command.By, id, activity.Now, day),
+            it => it.RecordAttendance(command.By, id, activity.Now, addition.Day),
             AppendExtras.None,
             CancellationToken.None
         );

@@ -135,24 +135,25 @@ internal sealed partial record Activity
 
     /// <summary>The follow-ups that still matter. A duplicate needs two registrations that both go on.</summary>
     public ImmutableArray<ParticipantFollowUp> FilterOpenFollowUps(
-        IEnumerable<ParticipantFollowUp> storedSignUps,
+        IEnumerable<ParticipantFollowUp> stored,
+        CallLog log,
         DateTimeOffset now
     )
     {
-        var isOver = IsOverAt(now);
+        var changes = log.Changes.ToDictionary(it => it.Id);
         return
         [
-            .. from followUp in storedSignUps
+            .. from followUp in stored
             let registration = Seats.FindRegistration(followUp.Id)
             where registration is { IsSeatedOrWaiting: true }
-
-            // A postponed activity can be cancelled after its date, while people wait for a new one.
-            let isLateNews = followUp.Kind == FollowUpKind.Change && registration.Changed?.At > Times.Ends
-            let hasMessage = Messages.UntoldTo(followUp.Id).Any(it => !isOver || it.IsAfterEnd)
-            where followUp.Kind == FollowUpKind.Message ? hasMessage : !isOver || isLateNews
-            where followUp.Kind != FollowUpKind.Change || !HasArrivedForOnlyDay(registration)
+            let change = followUp.Kind == FollowUpKind.Change ? changes.GetValueOrDefault(followUp.Id) : null
+            where IsFollowUpOpen(followUp.Kind, registration, change, now)
+            let open = followUp with
+            {
+                IsOptional = change is { IsUndone: true },
+            }
             orderby registration.Order
-            group followUp by (followUp.Kind, Person: registration.DuplicateOf ?? registration.Id) into same
+            group open by (followUp.Kind, Person: registration.DuplicateOf ?? registration.Id) into same
             where
                 same.Key.Kind != FollowUpKind.Duplicate
                 || (same.Count() > 1 && HaltState != ActivityHaltState.Cancelled)
@@ -160,6 +161,10 @@ internal sealed partial record Activity
             select followUp,
         ];
     }
+
+    /// <summary>A change that names no dates matters until the end, or for good if it came after the end.</summary>
+    public bool NeedsCallAboutUndatedChange(RegistrationId id, DateTimeOffset now) =>
+        !IsOverAt(now) || Seats.FindRegistration(id)?.Changed?.At > Times.Ends;
 
     public Decision<ActivityEvent> CompleteFollowUp(Caller by, ParticipantFollowUp followUp, int changesSeen) =>
         (CheckIsOrganiser(by), Seats.FindRegistration(followUp.Id)) switch
@@ -171,6 +176,9 @@ internal sealed partial record Activity
                     && (registration.Changed?.Count ?? 0) != changesSeen => Decision.AlreadySo,
             _ when followUp.Kind == FollowUpKind.Message
                     && Messages.UntoldTo(followUp.Id).LastOrDefault()?.Number != changesSeen => Decision.AlreadySo,
+
+            // The event log must not show who has needs.
+            _ when followUp.Kind == FollowUpKind.Needs => Decision.AlreadySo,
             _ => new ParticipantContacted(followUp.Id, followUp.Kind),
         };
 
@@ -180,6 +188,22 @@ internal sealed partial record Activity
             { } refusal => refusal,
             _ when call is null => Decision.AlreadySo,
             _ => new CallUndone(call.Id, call.Kinds, call.Messages),
+        };
+
+    private bool IsFollowUpOpen(
+        FollowUpKind kind,
+        Registration registration,
+        UntoldChange? change,
+        DateTimeOffset now
+    ) =>
+        kind switch
+        {
+            FollowUpKind.Message => Messages.UntoldTo(registration.Id).Any(it => it.IsAfterEnd || !IsOverAt(now)),
+            FollowUpKind.Change when HasArrivedForOnlyDay(registration) => false,
+            FollowUpKind.Change when change is not null => !change.IsOver,
+            FollowUpKind.Change => NeedsCallAboutUndatedChange(registration.Id, now),
+            FollowUpKind.Needs when HaltState == ActivityHaltState.Cancelled => false,
+            _ => !IsOverAt(now),
         };
 
     private bool IsOverAt(DateTimeOffset now) =>

@@ -8,6 +8,9 @@ namespace NetworkBackend.Activities;
 /// <summary>E-mails and calls to an activity's participants.</summary>
 internal sealed partial class ActivityGrain : IActivityNotifying
 {
+    /// <summary>Every list of tasks asks for the calls, and reading them takes the whole history.</summary>
+    private (long Version, CallLogReader Reader)? _callLog;
+
     public async Task<Outcome<ActivityView>> SendMessageToParticipants(
         Command command,
         ParticipantMessage message,
@@ -51,9 +54,19 @@ internal sealed partial class ActivityGrain : IActivityNotifying
     public async Task<CallLog> ReadCallLog(Caller by, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        return new ParticipantAccess(Committed, by).CanReadParticipants
-            ? await CallLogReader.Read(Journal, Clock.Now(), cancellation)
-            : CallLog.Empty;
+        if (!new ParticipantAccess(Committed, by).CanReadParticipants)
+        {
+            return CallLog.Empty;
+        }
+
+        var version = Journal.LastCommit.Version;
+        if (_callLog is not { } read || read.Version != version)
+        {
+            read = (version, await CallLogReader.Read(Journal, cancellation));
+            _callLog = read;
+        }
+
+        return read.Reader.ToLog(Clock.Now());
     }
 
     public async Task<Refusal?> UndoCall(Command command, CallReversal reversal, CancellationToken cancellation)
@@ -84,19 +97,11 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         CancellationToken cancellation
     )
     {
-        var open = await GetOrCreateParticipants().FollowUps.List(by, hasMail, cancellation);
-        if (!open.Any(MayBeUndone))
-        {
-            return open;
-        }
-
-        var log = await ReadCallLog(by, cancellation);
-        var undone = log.Changes.Where(it => it.IsUndone).Select(it => it.Id).ToHashSet();
-        return [.. open.Select(it => it with { IsOptional = MayBeUndone(it) && undone.Contains(it.Id) })];
-
-        // The log is read from the whole history, and it takes two changes to undo one.
-        bool MayBeUndone(ParticipantFollowUp followUp) =>
-            followUp.Kind == FollowUpKind.Change && Committed.Seats.FindRegistration(followUp.Id)?.Changed?.Count > 1;
+        var stored = await GetOrCreateParticipants().FollowUps.ListStored(by, hasMail, cancellation);
+        var log = stored.Any(it => it.Kind == FollowUpKind.Change)
+            ? await ReadCallLog(by, cancellation)
+            : CallLog.Empty;
+        return Committed.FilterOpenFollowUps(stored, log, Clock.Now());
     }
 
     public async Task<ImmutableArray<SentMessageView>> ListSentMessages(Caller by, CancellationToken cancellation)

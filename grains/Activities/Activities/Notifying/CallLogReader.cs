@@ -10,24 +10,65 @@ internal sealed class CallLogReader
     private readonly OrderedDictionary<RegistrationId, Call> _calls = [];
     private readonly HashSet<(RegistrationId, DateOnly)> _toldDays = [];
 
-    public static async Task<CallLog> Read(
+    /// <summary>The latest end that each day has had in public. People may still go by a time that was moved.</summary>
+    private readonly Dictionary<DateOnly, DateTimeOffset> _endsByDay = [];
+
+    private Activity _activity = Activity.None;
+
+    /// <summary>True while the activity is postponed, also if it has been cancelled since.</summary>
+    private bool _wasLeftPostponed;
+
+    public static async Task<CallLogReader> Read(
         IJournal<Activity, ActivityEvent> journal,
-        DateTimeOffset now,
         CancellationToken cancellation
     )
     {
         CallLogReader reader = new();
-        var before = Activity.None;
         await foreach (var (recorded, after) in journal.ReadHistory(cancellation))
         {
-            reader.Apply(EventJson<ActivityEvent>.Read(recorded.Type, recorded.Payload), before);
-            before = after;
+            reader.Apply(EventJson<ActivityEvent>.Read(recorded.Type, recorded.Payload), after);
         }
 
-        return reader.ToLog(Oslo.DayOf(now));
+        return reader;
     }
 
-    private void Apply(ActivityEvent change, Activity before)
+    public void Apply(ActivityEvent change, Activity after)
+    {
+        UpdateCalls(change, before: _activity);
+        NoteSchedule(after);
+        _activity = after;
+    }
+
+    public CallLog ToLog(DateTimeOffset now)
+    {
+        var calls =
+            from pair in _calls
+            let change = pair.Value.Change is { } told ? ToView(pair.Key, told, now) : null
+            select new CompletedCall(pair.Key, pair.Value.Kinds, change, pair.Value.Messages);
+        return new([.. _untold.Select(it => ToView(it.Key, it.Value, now))], [.. calls]);
+    }
+
+    private void NoteSchedule(Activity after)
+    {
+        if (after.HaltState != ActivityHaltState.Cancelled)
+        {
+            _wasLeftPostponed = after.HaltState == ActivityHaltState.Postponed;
+        }
+
+        var isAsBefore = _activity.IsPublic && ReferenceEquals(after.Facts, _activity.Facts);
+        if (!after.IsPublic || isAsBefore)
+        {
+            return;
+        }
+
+        foreach (var meeting in after.Schedule.MeetingDays)
+        {
+            var earlier = _endsByDay.GetValueOrDefault(meeting.Day);
+            _endsByDay[meeting.Day] = meeting.Ends > earlier ? meeting.Ends : earlier;
+        }
+    }
+
+    private void UpdateCalls(ActivityEvent change, Activity before)
     {
         switch (change)
         {
@@ -59,9 +100,11 @@ internal sealed class CallLogReader
         {
             // Somebody who was called about these days before may believe that they are off.
             var wasCalled = difference.Days.Dates.Any(it => _toldDays.Contains((id, it)));
+            PendingChange latest = new(difference, UndoableOn: wasCalled ? null : day);
             _untold[id] = _untold.GetValueOrDefault(id) switch
             {
-                null or { IsUndone: true } => new PendingChange(difference, UndoableOn: wasCalled ? null : day),
+                null or { IsUndone: true } => latest,
+                var earlier when ConcernsOnlyPastDates(earlier.Difference, notified.At) => latest,
                 var earlier => earlier.CombineWith(difference, day),
             };
         }
@@ -104,18 +147,35 @@ internal sealed class CallLogReader
         }
     }
 
-    private CallLog ToLog(DateOnly today)
+    private bool IsOver(RegistrationId id, ScheduleDifference difference, DateTimeOffset now)
     {
-        var calls =
-            from pair in _calls
-            let change = pair.Value.Change is { } told ? ToView(pair.Key, told, today) : null
-            select new CompletedCall(pair.Key, pair.Value.Kinds, change, pair.Value.Messages);
-        return new([.. _untold.Select(it => ToView(it.Key, it.Value, today))], [.. calls]);
+        // People wait for a new date, however long ago the old one was.
+        if (_wasLeftPostponed || EndsOfDates(difference).Any(it => it > now))
+        {
+            return false;
+        }
+
+        return ConcernsOnlyPastDates(difference, now) || !_activity.NeedsCallAboutUndatedChange(id, now);
+    }
+
+    /// <summary>A new place, format or seat concerns every remaining day, also those that it does not name.</summary>
+    private bool ConcernsOnlyPastDates(ScheduleDifference difference, DateTimeOffset now)
+    {
+        var ends = EndsOfDates(difference);
+        return difference.ConcernsOnlyDays && ends.Length > 0 && ends.All(it => it <= now);
+    }
+
+    /// <summary>When each old and new date ends; null for one that never had exact times.</summary>
+    private DateTimeOffset?[] EndsOfDates(ScheduleDifference difference)
+    {
+        var days = difference.Days.Dates.Union(difference.Days.NewStarts.Select(it => Oslo.DayOf(it)));
+        return [.. days.Select(day => _endsByDay.TryGetValue(day, out var ends) ? ends : (DateTimeOffset?)null)];
     }
 
     /// <summary>Days that have passed are no news, unless nothing else has changed.</summary>
-    private static UntoldChange ToView(RegistrationId id, PendingChange pending, DateOnly today)
+    private UntoldChange ToView(RegistrationId id, PendingChange pending, DateTimeOffset now)
     {
+        var today = Oslo.DayOf(now);
         var difference = pending.Difference;
         var (dates, newStarts, areAll) = difference.Days;
         var coming = dates.RemoveAll(it => it < today);
@@ -124,6 +184,7 @@ internal sealed class CallLogReader
         {
             IsRestoration = difference.IsRestoration,
             IsUndone = pending.IsUndone,
+            IsOver = IsOver(id, difference, now),
         };
     }
 

@@ -44,12 +44,13 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
     }
 
     /// <summary>Leaves out people who were erased, and changes that an e-mail reports.</summary>
-    public Task<ImmutableArray<ParticipantFollowUp>> Of(
+    public async Task<ImmutableArray<ParticipantFollowUp>> Of(
         ActivityId activity,
         bool hasMail,
         CancellationToken cancellation
-    ) =>
-        readModel.Query(
+    )
+    {
+        var calls = await readModel.Query(
             $"""
             SELECT f.registration AS registration, f.kind AS kind FROM follow_up f JOIN registrant r ON r.registration = f.registration
             WHERE f.activity = {activity.Value}
@@ -61,6 +62,16 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             ),
             cancellation
         );
+        var needs = await readModel.Query(
+            $"SELECT registration, needs_changed FROM registrant WHERE activity = {activity.Value} AND needs_changed IS NOT NULL",
+            row => new ParticipantFollowUp(new RegistrationId(row.Text("registration")), FollowUpKind.Needs)
+            {
+                NeedsChangedAt = row.Time("needs_changed"),
+            },
+            cancellation
+        );
+        return [.. calls, .. needs];
+    }
 
     /// <summary>The participants of an activity who gave an e-mail address.</summary>
     public Task<ImmutableArray<RegistrationId>> RegistrationsWithEmail(
@@ -96,26 +107,47 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             cancellation
         );
 
-    /// <summary>
-    /// An organiser's activities that have rows. After the end, only those of messages and of late changes count. A
-    /// course ends at once when its last day is cancelled.
-    /// </summary>
-    public Task<ImmutableArray<ActivityId>> ActivitiesWithFollowUps(
-        OrganisationId organiser,
-        DateTimeOffset now,
+    /// <summary>The telephone numbers of those of some participants who have one.</summary>
+    public Task<ImmutableArray<(RegistrationId Id, string Phone)>> FindPhones(
+        IEnumerable<RegistrationId> among,
         CancellationToken cancellation
     ) =>
         readModel.Query(
+            Statements.WithInList(
+                "SELECT registration, phone FROM registrant WHERE phone IS NOT NULL AND registration IN",
+                among.Select(it => it.Value)
+            ),
+            row => (Id: new RegistrationId(row.Text("registration")), Phone: row.Text("phone")),
+            cancellation
+        );
+
+    /// <summary>
+    /// An organiser's activities that can have open follow-ups. After the end, only calls about messages and changes
+    /// can, because people may still expect a date that was moved or cancelled.
+    /// </summary>
+    public Task<ImmutableArray<ActivityId>> ActivitiesWithFollowUps(
+        OrganisationId organiser,
+        bool hasMail,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
+    {
+        var mailServers = hasMail ? 1L : 0L;
+        var change = FollowUpKind.Change.LowerCaseName();
+        var postponed = ActivityState.Postponed.LowerCaseName();
+        return readModel.Query(
             $"""
             SELECT a.id AS id FROM activity_label l JOIN activity_row a ON a.id = l.activity
             WHERE l.kind = 'any.party' AND l.value = {organiser.Value}
-              AND EXISTS (
-                SELECT 1 FROM follow_up f WHERE f.activity = a.id
-                  AND (a.ends > {now} OR f.kind = {FollowUpKind.Message.LowerCaseName()}
-                    OR (a.history IS NOT NULL AND a.changed > a.ends)
-                    OR a.state IN ({ActivityState.Postponed.LowerCaseName()}, {ActivityState.Cancelled.LowerCaseName()})))
+              AND (EXISTS (
+                  SELECT 1 FROM follow_up f JOIN registrant r ON r.registration = f.registration WHERE f.activity = a.id
+                    AND (f.kind <> {change} OR r.email IS NULL OR {mailServers} = 0)
+                    AND (a.ends > {now} OR a.state = {postponed} OR f.kind IN ({change}, {FollowUpKind.Message.LowerCaseName()})))
+                OR ((a.ends > {now} OR a.state = {postponed})
+                  AND EXISTS (SELECT 1 FROM registrant n WHERE n.activity = a.id AND n.needs_changed IS NOT NULL)))
             """,
             row => new ActivityId(row.Text("id")),
             cancellation
         );
+    }
 }

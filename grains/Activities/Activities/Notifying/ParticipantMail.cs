@@ -24,12 +24,6 @@ internal static class ParticipantMail
     /// <summary>Something differs for the participant.</summary>
     public const string Reshaped = "activity.reshaped";
 
-    /// <summary>
-    /// Replaces the number of attempts of a message that was given up, once organisers have contacted its recipient.
-    /// The row stays, because the address still does not work.
-    /// </summary>
-    public const long FollowedUp = -1;
-
     private const string Message = "activity.message ";
     private const int AtOnce = 100;
 
@@ -90,18 +84,16 @@ internal static class ParticipantMail
             Add(signUps[0], LostLink, now),
         ];
 
-    /// <summary>Settles the failed messages that were queued before staff opened the list of people to call.</summary>
+    /// <summary>
+    /// Settles the messages that were queued before staff opened the list of people to call. Those that are delayed are
+    /// still sent. A later reason gives a message another time, and so needs another call.
+    /// </summary>
     public static Statement MarkFollowedUpStatement(RegistrationId recipient, DateTimeOffset listedAt) =>
-        Statement.Of(
-            $"""
-            UPDATE mail SET attempts = {FollowedUp}
-            WHERE recipient = {recipient.Value} AND next IS NULL AND at <= {listedAt}
-            """
-        );
+        Statement.Of($"UPDATE mail SET followed_up = at WHERE recipient = {recipient.Value} AND at <= {listedAt}");
 
-    /// <summary>Asks for a call about the failed messages again.</summary>
+    /// <summary>Asks for a call about the undelivered messages again.</summary>
     public static Statement UndoFollowUpStatement(RegistrationId recipient) =>
-        Statement.Of($"UPDATE mail SET attempts = 1 WHERE recipient = {recipient.Value} AND attempts = {FollowedUp}");
+        Statement.Of($"UPDATE mail SET followed_up = NULL WHERE recipient = {recipient.Value}");
 
     /// <summary>Removes all messages to a participant.</summary>
     public static Statement DeleteQueuedMailStatement(RegistrationId recipient) =>

@@ -3,16 +3,21 @@ namespace NetworkBackend.Activities.Participants;
 /// <summary>The participants whom organisers have to contact themselves.</summary>
 internal sealed class ParticipantFollowUps(ActivityRecorder activity, ParticipantLookup lookup, FollowUpRows rows)
 {
-    public async Task<ImmutableArray<ParticipantFollowUp>> List(Caller by, bool hasMail, CancellationToken cancellation)
+    /// <summary>Those that the caller may see, also if they no longer matter.</summary>
+    public async Task<ImmutableArray<ParticipantFollowUp>> ListStored(
+        Caller by,
+        bool hasMail,
+        CancellationToken cancellation
+    )
     {
         if (!activity.ParticipantAccessFor(by).CanReadParticipants)
         {
             return [];
         }
 
-        var storedSignUps = await rows.Of(activity.Id, hasMail, cancellation);
+        var stored = await rows.Of(activity.Id, hasMail, cancellation);
         var hidden = await lookup.RegistrationsBeforeJoining(by, cancellation);
-        return activity.State.FilterOpenFollowUps(storedSignUps.Where(it => !hidden.Contains(it.Id)), activity.Now);
+        return stored.RemoveAll(it => hidden.Contains(it.Id));
     }
 
     public async Task<Refusal?> Undo(
@@ -50,16 +55,19 @@ internal sealed class ParticipantFollowUps(ActivityRecorder activity, Participan
             return refusal;
         }
 
-        var extras = AppendExtras.None;
-        if (followUp.Kind == FollowUpKind.Undelivered)
+        var listedAt = followUp.ListedAt ?? activity.Now;
+        var extras = followUp.Kind switch
         {
-            var listedAt = followUp.ListedAt ?? activity.Now;
-            extras = AppendExtras.SkipIfNoEvents with
+            FollowUpKind.Undelivered => AppendExtras.SkipIfNoEvents with
             {
                 ExtraStatements = [ParticipantMail.MarkFollowedUpStatement(followUp.Id, listedAt)],
-            };
-        }
-
+            },
+            FollowUpKind.Needs => new AppendExtras(
+                [],
+                [RegistrantRows.MarkNeedsAsReadStatement(followUp.Id, listedAt)]
+            ),
+            _ => AppendExtras.None,
+        };
         var outcome = await activity.RecordDecision(
             command,
             it => it.CompleteFollowUp(command.By, followUp, changesSeen),

@@ -153,6 +153,11 @@ internal sealed class ParticipantLinks(
             RegistrantRows.ReplaceDetailsStatement(registrant, after, nameDigest),
             .. further,
         ];
+        if (RegistrantDetailsEdits.HasOtherNeeds(before, after) && !IsOrganiserInPerson(command.By))
+        {
+            statements = statements.Add(RegistrantRows.MarkNeedsAsChangedStatement(id, activity.Now));
+        }
+
         if (ContactComparison.HasOtherEmail(before, after) || ContactComparison.HasOtherPhone(before, after))
         {
             var removals = ContactRemovals.ForCorrection(id, before, after).Select(RemovalLogStatement);
@@ -187,6 +192,10 @@ internal sealed class ParticipantLinks(
         Decision<ActivityEvent> Resize(Activity state) =>
             party is { } people ? state.ResizeParty(id, people, activity.Now) : Decision.AlreadySo;
     }
+
+    /// <summary>Staff know what they write themselves. A program only passes on what nobody here has read.</summary>
+    private bool IsOrganiserInPerson(Caller by) =>
+        by.Person is not null && activity.ParticipantAccessFor(by).CanReadParticipants;
 
     /// <summary>
     /// New links, and the e-mail with one. Nothing has reached a new address yet, so it gets the confirmation. A

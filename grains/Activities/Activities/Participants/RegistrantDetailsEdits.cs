@@ -14,9 +14,25 @@ internal static class RegistrantDetailsEdits
 
     /// <summary>True with a plausible e-mail address, or without one with a telephone number.</summary>
     public static bool HasUsableEmailOrPhone(RegistrantDetails details) =>
-        details.Email is { } email
-            ? EmailAddress.IsPossible(email)
-            : details.Phone?.Count(char.IsAsciiDigit) >= MinNumberLength;
+        details.Email is { } email ? EmailAddress.IsPossible(email) : IsUsablePhone(details.Phone);
+
+    public static bool IsUsablePhone(string? phone) => phone?.Count(char.IsAsciiDigit) >= MinNumberLength;
+
+    /// <summary>True if the note or an answer differs. A form sends "no" for a question that had no answer.</summary>
+    public static bool HasOtherNeeds(RegistrantDetails before, RegistrantDetails after)
+    {
+        return NeedsIn(before) != NeedsIn(after);
+
+        static (string, string, string, bool) NeedsIn(RegistrantDetails details) =>
+            (
+                Normalise(details.Note),
+                Normalise(details.Answers?.Food),
+                Normalise(details.Answers?.Transport),
+                details.Answers?.Overnight ?? false
+            );
+
+        static string Normalise(string? text) => (text ?? "").ReplaceLineEndings("\n").Trim();
+    }
 
     public static RegistrantDetails MergeSentIntoStored(
         RegistrantDetails storedDetails,

@@ -170,11 +170,11 @@ internal sealed class Registrar(
         CancellationToken cancellation
     )
     {
-        var unreached = await offers.FindAmong([id], cancellation);
+        var waiting = await offers.FindWaitingForCall([id], cancellation);
         return await AuthoriseAndRecordSeatChange(
             command,
             id,
-            (it, _) => it.AcceptSeatOffer(id, activity.Now, unreached.Contains(id)),
+            (it, _) => it.AcceptSeatOffer(id, activity.Now, waiting.Contains(id)),
             AppendExtras.None,
             cancellation
         );
@@ -227,7 +227,7 @@ internal sealed class Registrar(
             var outcome = await activity.RecordDecision(
                 AnonymiseCommand(command, participant),
                 it =>
-                    it.Register(command.By, id, requested, earlier, activity.Now, first, command.IsFromForm)
+                    it.Register(command.By, id, requested, earlier, activity.Now, first)
                         .WithFallbackRefusal(ClosedOrganisers.CheckTakesParticipants(it, isOwnerClosed, activity.Now)),
                 new AppendExtras(
                     [],

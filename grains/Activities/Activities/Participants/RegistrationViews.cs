@@ -21,7 +21,6 @@ internal static class RegistrationViews
                 DetailsUntil = activity.State.ErasureTimeOf(registration),
                 IsErased = activity.State.AreRegistrantsForgotten || registration.Cause == SeatCause.Erased,
                 IsAddedLate = registration.IsAddedLate,
-                IsFromForm = registration.IsFromForm,
             };
 
         public RegistrationView ToView(RegistrationId id, Registrant? registrant = null) =>

@@ -9,7 +9,62 @@ internal sealed class UnreachedOffers(ActivityRecorder activity, FollowUpRows ro
 {
     private const int MaxIdsPerQuery = 500;
 
-    public async Task<HashSet<RegistrationId>> FindAmong(
+    /// <summary>The unreached offers with a number to call. Without one, waiting would only block the seat.</summary>
+    public async Task<HashSet<RegistrationId>> FindWaitingForCall(
+        IEnumerable<RegistrationId> ids,
+        CancellationToken cancellation
+    ) => await FindWithPhone(await FindUnreached(ids, cancellation), cancellation);
+
+    public async Task<Outcome<RegistrationView>> MarkIfUnreached(
+        Outcome<RegistrationView> outcome,
+        CancellationToken cancellation
+    )
+    {
+        if (outcome.Value is not { State: RegistrationState.Offered } view)
+        {
+            return outcome;
+        }
+
+        var marked = await MarkUnreached([view], cancellation);
+        return outcome with { Value = marked[0] };
+    }
+
+    public async Task<Outcome<ImmutableArray<RegistrationView>>> MarkIfUnreached(
+        Outcome<ImmutableArray<RegistrationView>> outcome,
+        CancellationToken cancellation
+    ) => outcome.Succeeded ? outcome with { Value = await MarkUnreached(outcome.Value, cancellation) } : outcome;
+
+    private async Task<ImmutableArray<RegistrationView>> MarkUnreached(
+        ImmutableArray<RegistrationView> views,
+        CancellationToken cancellation
+    )
+    {
+        var offers = views.Where(it => it.OfferExpires is not null).Select(it => it.Id);
+        var unreached = await FindUnreached(offers, cancellation);
+        var withPhone = await FindWithPhone(unreached, cancellation);
+        return [.. views.Select(it => unreached.Contains(it.Id) ? AsUnreached(it, withPhone.Contains(it.Id)) : it)];
+    }
+
+    private RegistrationView AsUnreached(RegistrationView view, bool hasPhone)
+    {
+        if (!hasPhone)
+        {
+            return view with { IsOfferUnreached = true };
+        }
+
+        // The offer can have been answered during the query, and the view must still agree with itself.
+        var offer = activity.State.Seats.FindRegistration(view.Id)! with { OfferUntil = view.OfferExpires };
+        var deadline = activity.State.UnreachedOfferDeadline(offer);
+        return view with
+        {
+            IsOfferUnreached = true,
+            WaitsForCall = true,
+            IsCallOverdue = deadline == offer.OfferUntil,
+            OfferExpires = deadline,
+        };
+    }
+
+    private async Task<HashSet<RegistrationId>> FindUnreached(
         IEnumerable<RegistrationId> ids,
         CancellationToken cancellation
     )
@@ -30,49 +85,19 @@ internal sealed class UnreachedOffers(ActivityRecorder activity, FollowUpRows ro
         return unreached;
     }
 
-    public async Task<Outcome<RegistrationView>> MarkIfUnreached(
-        Outcome<RegistrationView> outcome,
+    /// <summary>The owner's staff see every participant's number.</summary>
+    private async Task<HashSet<RegistrationId>> FindWithPhone(
+        HashSet<RegistrationId> ids,
         CancellationToken cancellation
     )
     {
-        if (outcome.Value is not { State: RegistrationState.Offered } view)
+        HashSet<RegistrationId> withPhone = [];
+        foreach (var chunk in ids.Chunk(MaxIdsPerQuery))
         {
-            return outcome;
+            var phones = await rows.FindPhones(chunk, cancellation);
+            withPhone.UnionWith(phones.Where(it => RegistrantDetailsEdits.IsUsablePhone(it.Phone)).Select(it => it.Id));
         }
 
-        var unreached = await FindAmong([view.Id], cancellation);
-        return outcome with { Value = MarkIfUnreached(view, unreached) };
-    }
-
-    public async Task<Outcome<ImmutableArray<RegistrationView>>> MarkIfUnreached(
-        Outcome<ImmutableArray<RegistrationView>> outcome,
-        CancellationToken cancellation
-    )
-    {
-        if (!outcome.Succeeded)
-        {
-            return outcome;
-        }
-
-        var unreached = await FindAmong(outcome.Value.Select(it => it.Id), cancellation);
-        return outcome with { Value = [.. outcome.Value.Select(it => MarkIfUnreached(it, unreached))] };
-    }
-
-    private RegistrationView MarkIfUnreached(RegistrationView view, HashSet<RegistrationId> unreached)
-    {
-        if (view.OfferExpires is null || !unreached.Contains(view.Id))
-        {
-            return view;
-        }
-
-        // The offer can have been answered during the query, and the view must still agree with itself.
-        var offer = activity.State.Seats.FindRegistration(view.Id)! with { OfferUntil = view.OfferExpires };
-        var deadline = activity.State.UnreachedOfferDeadline(offer);
-        return view with
-        {
-            IsOfferUnreached = true,
-            IsCallOverdue = offer.IsFromForm && deadline == offer.OfferUntil,
-            OfferExpires = deadline,
-        };
+        return withPhone;
     }
 }

@@ -105,8 +105,8 @@ internal sealed partial record Activity
     }
 
     /// <summary>Accepts the offered seats.</summary>
-    /// <param name="isUnreached">True if no e-mail tells of the offer.</param>
-    public Decision<ActivityEvent> AcceptSeatOffer(RegistrationId id, DateTimeOffset now, bool isUnreached = false) =>
+    /// <param name="waitsForCall">True if no e-mail tells of the offer, and staff have a number to call.</param>
+    public Decision<ActivityEvent> AcceptSeatOffer(RegistrationId id, DateTimeOffset now, bool waitsForCall = false) =>
         Seats.FindRegistration(id) switch
         {
             null => ActivityRefusals.NoRegistration,
@@ -114,7 +114,7 @@ internal sealed partial record Activity
             { State: RegistrationState.Cancelled, Cause: SeatCause.OfferExpired } => ActivityRefusals.OfferExpired,
             { State: not RegistrationState.Offered } => ActivityRefusals.NothingOffered,
             { } registration
-                when (isUnreached ? UnreachedOfferDeadline(registration) : registration.OfferUntil) <= now =>
+                when (waitsForCall ? UnreachedOfferDeadline(registration) : registration.OfferUntil) <= now =>
                 ActivityRefusals.OfferExpired,
             // Accepting a seat after a format or schedule change also answers the question about attendance.
             { } registration => ToSeatDecision(

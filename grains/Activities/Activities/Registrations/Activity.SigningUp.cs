@@ -15,15 +15,13 @@ internal sealed partial record Activity
     /// <param name="earlierRegistration">
     /// The registration that the same person has already, if that is no reason to refuse this one.
     /// </param>
-    /// <param name="isFromForm">True on the site and at the desk.</param>
     public Decision<ActivityEvent> Register(
         Caller by,
         RegistrationId id,
         NewRegistration registration,
         ImmutableArray<RegistrationId> earlier,
         DateTimeOffset now,
-        EarlierRegistrationOfPerson? earlierRegistration = null,
-        bool isFromForm = false
+        EarlierRegistrationOfPerson? earlierRegistration = null
     )
     {
         var onlyMode = Format == ActivityFormat.Digital ? AttendanceMode.Digital : AttendanceMode.Physical;
@@ -49,7 +47,7 @@ internal sealed partial record Activity
             return refusal;
         }
 
-        var isWaitlisted = !Seats.Of(requested.Mode)!.HasRoomFor(requested, SeatRules.MostPasses);
+        var isWaitlisted = MustWait(requested, now);
         return new Registered(id, requested.Mode, requested.Party, requested.ShareOf, isWaitlisted)
         {
             // A repeat shares the seat of the first registration.
@@ -59,8 +57,15 @@ internal sealed partial record Activity
             DuplicateOf = earlierRegistration is { IsKnownToCaller: false } ? earlierRegistration.Id : null,
             EnteredWith = registration.Person is null ? null : by.Key,
             IsAddedLate = HasTakenPlace(now),
-            IsFromForm = isFromForm,
         };
+    }
+
+    /// <summary>After the last start, no free seat is offered, but those who wait still come first.</summary>
+    private bool MustWait(Registration requested, DateTimeOffset now)
+    {
+        var pool = Seats.Of(requested.Mode)!;
+        var isSeatOwed = !IsAllocatingSeats(now) && pool.NextArrivalNumberToSeat(SeatRules.MostPasses) is not null;
+        return isSeatOwed || !pool.HasRoomFor(requested, SeatRules.MostPasses);
     }
 
     /// <summary>Refuses a sign-up if a centre has joined since its form promised who would see it.</summary>
@@ -106,7 +111,7 @@ internal sealed partial record Activity
         if (EditsForOrganiser(by))
         {
             // A key that cannot see the participants usually serves a public form, where nobody vets the sign-ups.
-            var mayAdd = IsRegistrationOpen || by.MayReadRegistrations();
+            var mayAdd = TakesSignUps(now) || by.MayReadRegistrations();
             return mayAdd ? CheckOrganiserCanAddParticipants(now) : ActivityRefusals.NotOpen;
         }
 

@@ -29,17 +29,13 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
             cancellation
         );
 
-    public Task<Outcome<RegistrationView>> RegisterAndRecordAttendance(
+    public Task<Outcome<RegistrationView>> AddParticipant(
         Command command,
-        OrganisationId centre,
-        RegistrantDetails details,
-        int party,
-        DateOnly? day,
+        ParticipantAddition addition,
         CancellationToken cancellation
     ) =>
         MarkUnreachedOffers(
-            GetOrCreateParticipants()
-                .EntriesByName.RegisterAndRecordAttendance(command, centre, details, party, day, cancellation),
+            GetOrCreateParticipants().EntriesByName.AddParticipant(command, addition, cancellation),
             cancellation
         );
 

@@ -32,7 +32,8 @@ internal static class RegistrantErasureStatements
     /// <summary>Erases the notes and answers of several registrants, which are often about their health.</summary>
     public static Statement EraseNotes(IEnumerable<RegistrationId> registrations) =>
         Statements.WithInList(
-            "UPDATE registrant SET note = NULL, food = NULL, overnight = NULL, transport = NULL WHERE registration IN",
+            "UPDATE registrant SET note = NULL, food = NULL, overnight = NULL, transport = NULL, needs_changed = NULL "
+                + "WHERE registration IN",
             registrations.Select(it => it.Value)
         ) with
         {

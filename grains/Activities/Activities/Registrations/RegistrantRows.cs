@@ -64,6 +64,16 @@ internal static class RegistrantRows
             IsErasure = true,
         };
 
+    /// <summary>Asks organisers to read a changed note or answer. The mark is erased with the registrant.</summary>
+    public static Statement MarkNeedsAsChangedStatement(RegistrationId registration, DateTimeOffset now) =>
+        Statement.Of($"UPDATE registrant SET needs_changed = {now} WHERE registration = {registration.Value}");
+
+    /// <summary>Leaves the mark of a change that came after staff opened the list.</summary>
+    public static Statement MarkNeedsAsReadStatement(RegistrationId registration, DateTimeOffset listedAt) =>
+        Statement.Of(
+            $"UPDATE registrant SET needs_changed = NULL WHERE registration = {registration.Value} AND needs_changed <= {listedAt}"
+        );
+
     /// <summary>Remembers what an organisation sent again.</summary>
     public static Statement UpdateLastSentStatement(
         RegistrationId registration,

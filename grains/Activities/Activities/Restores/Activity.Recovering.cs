@@ -74,14 +74,12 @@ internal sealed partial record Activity
         return RestartAnswerDeadlines(now, [.. expiring.Select(it => (it.Id, it.OfferUntil ?? it.ChooseUntil))], now);
     }
 
-    /// <summary>
-    /// When an offer expires of which no e-mail tells. A program may tell its own people, so theirs get no more time.
-    /// </summary>
+    /// <summary>When an offer expires that waits for a call.</summary>
     public DateTimeOffset? UnreachedOfferDeadline(Registration registration)
     {
-        if (registration is not { IsFromForm: true, OfferUntil: { } until })
+        if (registration.OfferUntil is not { } until)
         {
-            return registration.OfferUntil;
+            return null;
         }
 
         // An offer that already lasts until a day begins must not move on to the day after.
@@ -90,14 +88,14 @@ internal sealed partial record Activity
 
     /// <summary>Lets the offers that have run out without reaching anybody wait for a call.</summary>
     public Decision<ActivityEvent> HoldUnreachedOffers(
-        IReadOnlyCollection<RegistrationId> unreached,
+        IReadOnlyCollection<RegistrationId> waitingForCall,
         DateTimeOffset now
     )
     {
         var changes =
             from registration in Seats.OffersAndChoicesExpiredBy(now)
             let until = UnreachedOfferDeadline(registration)
-            where IsGoingAhead && unreached.Contains(registration.Id) && until > now
+            where IsGoingAhead && waitingForCall.Contains(registration.Id) && until > now
             select new SeatChange(
                 registration.Id,
                 registration.State,

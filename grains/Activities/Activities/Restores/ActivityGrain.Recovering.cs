@@ -52,8 +52,9 @@ internal sealed partial class ActivityGrain
 
         var mails = await GrainFactory.Attention.Undelivered([.. offers.Select(it => it.Id)], cancellation);
         var unsent = mails.Where(it => it.Trouble == MailTrouble.Delayed).Select(it => it.Registration).ToArray();
-        var unreached = await GetOrCreateParticipants().Offers.FindAmong(offers.Select(it => it.Id), cancellation);
-        if (unsent.Length == 0 && unreached.Count == 0)
+        var waiting = await GetOrCreateParticipants()
+            .Offers.FindWaitingForCall(offers.Select(it => it.Id), cancellation);
+        if (unsent.Length == 0 && waiting.Count == 0)
         {
             return;
         }
@@ -61,8 +62,7 @@ internal sealed partial class ActivityGrain
         Command command = new(Caller.System, $"{Id}:unsent@{Journal.LastCommit.Version}", "");
         var outcome = await Record(
             command,
-            it =>
-                it.HoldUnreachedOffers(unreached, now).Then(events => it.With(events).RestartUnsentOffers(unsent, now)),
+            it => it.HoldUnreachedOffers(waiting, now).Then(events => it.With(events).RestartUnsentOffers(unsent, now)),
             AppendExtras.SkipIfNoEvents,
             cancellation
         );

@@ -55,10 +55,6 @@ internal sealed record Registration(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsAddedLate { get; init; }
 
-    /// <inheritdoc cref="RegistrationView.IsFromForm"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsFromForm { get; init; }
-
     /// <summary>
     /// The number of messages that were sent before it was made. <see cref="Order"/> cannot tell, because it changes,
     /// and times cannot, because two can be equal.

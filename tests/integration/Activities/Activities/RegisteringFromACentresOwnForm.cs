@@ -38,9 +38,27 @@ public class RegisteringFromACentresOwnForm(RunningGateway gateway) : IAsyncLife
     }
 
     [Fact]
-    public async Task the_deadline_does_not_stop_the_form()
+    public async Task after_the_deadline_the_form_adds_nobody_but_corrects_cancels_and_erases()
     {
-        var activity = await Publish(10, new { signUpUntil = DateIn(-2) });
+        var activity = await Publish(10, new { access = "sign-up" });
+        var registrationsPath = $"{activity}/registrations";
+        await _staff.Post($"{activity}/open", null, IfMatch.Any).IsStatus(200);
+        var made = await _form.Post(registrationsPath, person).IsStatus(201);
+        var itemPath = $"{registrationsPath}/{made.Text("id")}";
+        await _staff.Patch(activity, new { signUpUntil = DateIn(-2) }, IfMatch.Any).IsStatus(200);
+
+        await _form.Post(registrationsPath, new { name = "Liv Prøve" }).IsProblem(409, "registration.not_open");
+
+        await _staff.Post(registrationsPath, new { name = "Liv Prøve" }).IsStatus(201);
+        await _form.Patch(itemPath, new { note = "Tolk" }).IsStatus(200);
+        await _form.Post($"{itemPath}/cancel", null).IsStatus(200);
+        await _form.Delete(itemPath).IsStatus(204);
+    }
+
+    [Fact]
+    public async Task the_form_adds_people_while_the_site_links_to_it()
+    {
+        var activity = await Publish(10, new { signUpUrl = "https://senteret.example/pamelding" });
         await _staff.Post($"{activity}/open", null, IfMatch.Any).IsStatus(200);
 
         await _form.Post($"{activity}/registrations", person).IsStatus(201);

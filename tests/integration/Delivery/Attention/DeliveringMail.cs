@@ -412,8 +412,7 @@ public class DeliveringMail
         {
             var ola = await SignUp(silo, Ola);
             var vera = SeatRequest() with { Details = new("Vera", null, "912 34 567", null, null) };
-            Command atDesk = new(Editor(Sagatun), "enter", "") { IsFromDesk = true };
-            await silo.Grains.Activity(id).RegisterByName(atDesk, vera, none).Succeeds();
+            await silo.Grains.Activity(id).RegisterByName(new(Editor(Sagatun), "enter", ""), vera, none).Succeeds();
             await silo
                 .Grains.Activity(id)
                 .CancelRegistration(new(Editor(Sagatun), "cancel", ""), new RegistrationCancellation(ola), none)

@@ -48,16 +48,12 @@ public class HoldingAnUnreachedOffer
         Assert.Empty(OfferSeat(Noon).HoldUnreachedOffers([Id(3)], usualEnd).Events);
 
     [Fact]
-    public void a_registration_of_a_program_or_of_unknown_origin_expires_as_usual() =>
-        Assert.Equal(SeatCause.OfferExpired, PassTime(OfferSeat(Noon, isFromForm: false), usualEnd).Of(2).Cause);
-
-    [Fact]
     public void an_unreached_offer_can_be_accepted_before_its_extension_is_recorded()
     {
-        Assert.Null(OfferSeat(Noon).AcceptSeatOffer(Id(2), usualEnd, isUnreached: true).Refusal);
+        Assert.Null(OfferSeat(Noon).AcceptSeatOffer(Id(2), usualEnd, waitsForCall: true).Refusal);
         Assert.Equal(
             ActivityRefusals.OfferExpired,
-            OfferSeat(Noon).AcceptSeatOffer(Id(2), Starts, isUnreached: true).Refusal
+            OfferSeat(Noon).AcceptSeatOffer(Id(2), Starts, waitsForCall: true).Refusal
         );
     }
 
@@ -65,7 +61,7 @@ public class HoldingAnUnreachedOffer
     public void a_no_to_an_offer_is_refused_after_a_yes_and_can_be_repeated()
     {
         ShownRegistration shown = new(Id(2), RegistrationState.Offered);
-        var accepted = OfferSeat(Noon).After(it => it.AcceptSeatOffer(Id(2), Noon, isUnreached: true));
+        var accepted = OfferSeat(Noon).After(it => it.AcceptSeatOffer(Id(2), Noon, waitsForCall: true));
         var declined = OfferSeat(Noon).After(it => it.CancelIfUnchanged(shown, isOwn: false, Noon));
 
         Assert.Equal("registration.changed", accepted.CancelIfUnchanged(shown, isOwn: false, Noon).Refusal?.Code);
@@ -76,7 +72,7 @@ public class HoldingAnUnreachedOffer
     private static Activity PassTime(Activity activity, DateTimeOffset now) =>
         activity.After(it => it.HoldUnreachedOffers([Id(2)], now)).After(it => it.ApplyDueChanges(now));
 
-    private static Activity OfferSeat(DateTimeOffset now, bool isFromForm = true)
+    private static Activity OfferSeat(DateTimeOffset now)
     {
         var course = Conference with
         {
@@ -85,11 +81,7 @@ public class HoldingAnUnreachedOffer
             Pools = new(new(1, []), null, null),
             Then = ActivityStep.Open,
         };
-        return Propose(course)
-            .RegisterEach(1)
-            .After(it => it.Register(Person(2), Id(2), SeatRequest(), [], Noon, isFromForm: isFromForm))
-            .RegisterEach(3)
-            .After(it => it.CancelRegistration(Id(1), isOwn: true, now));
+        return Propose(course).RegisterEach([1, 2, 3]).After(it => it.CancelRegistration(Id(1), isOwn: true, now));
     }
 
     private static ProgrammeSession SessionAt(DateTimeOffset starts) =>

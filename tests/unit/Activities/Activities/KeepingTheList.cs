@@ -17,6 +17,28 @@ public class KeepingTheList
     private static Activity WithCallers(params int[] numbers) =>
         numbers.Aggregate(callFirst, (activity, number) => activity.After(Add(activity, number, Noon)));
 
+    [Theory, InlineData(-1, "yes"), InlineData(0, "registration.not_open")]
+    public void a_write_only_key_adds_people_until_the_start(int minutes, string expected)
+    {
+        var form = Editor(Sagatun) with { Scopes = ["registrations.write"] };
+        var request = SeatRequest() with { Person = Person(1).Person };
+
+        Assert.Equal(expected, OutcomeCode(Opened.Register(form, Id(1), request, [], Starts.AddMinutes(minutes))));
+    }
+
+    [Fact]
+    public void a_late_caller_does_not_pass_somebody_who_waits_for_a_free_seat()
+    {
+        var offerExpired = OpenWith(new(new(1, []), null, null))
+            .RegisterEach([1, 2, 3])
+            .After(it => it.CancelRegistration(Id(1), isOwn: true, Starts.AddHours(-1)))
+            .After(it => it.ApplyDueChanges(Starts));
+
+        var added = offerExpired.After(Add(offerExpired, 4, Starts.AddMinutes(10)));
+
+        Assert.Equal(RegistrationIds(3, 4), added.WaitingList());
+    }
+
     [Fact]
     public void organisers_add_people_before_and_after_a_published_activity()
     {

@@ -60,7 +60,6 @@ public class RandomSeats
         private readonly Random _random;
         private readonly SeatRules _rules;
         private readonly SeatModel _model;
-        private readonly HashSet<RegistrationId> _fromForms = [];
         private readonly HashSet<RegistrationId> _unreached = [];
         private Activity _it;
         private DateTimeOffset _now = Noon;
@@ -147,24 +146,12 @@ public class RandomSeats
                         1 => Sagatun,
                         _ => null,
                     };
-            if (_number % 2 == 0)
-            {
-                _fromForms.Add(id);
-            }
-
-            if (_number % 3 == 0)
+            if (_number % 6 == 0)
             {
                 _unreached.Add(id);
             }
 
-            var decision = _it.Register(
-                Person(_number, share),
-                id,
-                SeatRequest(mode, party, share),
-                [],
-                _now,
-                isFromForm: _fromForms.Contains(id)
-            );
+            var decision = _it.Register(Person(_number, share), id, SeatRequest(mode, party, share), [], _now);
             if (decision.Refusal is null)
             {
                 _model.Register(id, mode, party, share);
@@ -243,7 +230,7 @@ public class RandomSeats
             var holds = _it.HoldUnreachedOffers(_unreached, _now);
             foreach (var ended in _it.Seats.OffersAndChoicesExpiredBy(_now).ToArray())
             {
-                var waitsForCall = _fromForms.Contains(ended.Id) && _unreached.Contains(ended.Id);
+                var waitsForCall = _unreached.Contains(ended.Id);
                 if (
                     ended.State == RegistrationState.Offered
                         ? !waitsForCall

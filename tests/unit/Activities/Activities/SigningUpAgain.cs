@@ -38,9 +38,11 @@ public class SigningUpAgain
         ];
         var two = again.Again(3).After(it => it.CancelRegistration(Id(1), true, Noon));
 
-        Assert.Equal(RegistrationIds(2, 3), two.FilterOpenFollowUps(stored, Noon).Select(it => it.Id));
-        Assert.Empty(two.After(it => it.CancelRegistration(Id(2), true, Noon)).FilterOpenFollowUps(stored, Noon));
-        Assert.Empty(two.FilterOpenFollowUps(stored, Ends));
+        Assert.Equal(RegistrationIds(2, 3), two.FilterOpenFollowUps(stored, CallLog.Empty, Noon).Select(it => it.Id));
+        Assert.Empty(
+            two.After(it => it.CancelRegistration(Id(2), true, Noon)).FilterOpenFollowUps(stored, CallLog.Empty, Noon)
+        );
+        Assert.Empty(two.FilterOpenFollowUps(stored, CallLog.Empty, Ends));
     }
 
     [Fact]

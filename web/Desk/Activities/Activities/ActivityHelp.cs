@@ -73,6 +73,10 @@ internal static class ActivityHelp
                     $"Tek frivillige imot? **{words.MakeDoorLink}** viser dei berre namna, utan innlogging.",
                     $"For volunteers at the door, press **{words.MakeDoorLink}**. They can only see names and do not need to sign in."],
                 words[
+                    $"Endrer noen en allergi eller en merknad, får dere en oppgave. Den står til dere trykker **{words.NeedsAreRead}**.",
+                    $"Endrar nokon ein allergi eller ein merknad, får de ei oppgåve. Ho står til de trykkjer **{words.NeedsAreRead}**.",
+                    $"If someone changes an allergy or a note, you get a task. It stays until you press **{words.NeedsAreRead}**."],
+                words[
                     "Står noen der to ganger? Begge påmeldingene gjelder. Spør personen før du melder av den ene.",
                     "Står nokon der to gonger? Begge påmeldingane gjeld. Spør personen før du melder av den eine.",
                     "If someone is listed twice, both sign-ups are valid. Check with them before you cancel either one."],
@@ -138,9 +142,9 @@ internal static class ActivityHelp
                     "Treng de ein dag til? Set slutten seinare, og skriv dagen i programmet.",
                     "To add a day, choose a later end date and add the day to the programme."],
                 words[
-                    "Fra tre timer før start blir de du legger til i lista, også krysset av.",
-                    "Frå tre timar før start blir dei du legg til i lista, òg kryssa av.",
-                    "Anyone you add to the list is checked in automatically once the activity is less than three hours away."],
+                    $"Kommer noen uten å være påmeldt? Fra tre timer før start har lista **{words.AddAndCheckIn}**.",
+                    $"Kjem nokon utan å vere påmeld? Frå tre timar før start har lista **{words.AddAndCheckIn}**.",
+                    $"If someone arrives without signing up, press **{words.AddAndCheckIn}**. It appears three hours before the start."],
                 words[
                     $"**{words.AllCertificates}** gir ett ark til hver.",
                     $"**{words.AllCertificates}** gjev eitt ark til kvar.",

@@ -345,12 +345,7 @@ public sealed record DeskRequest(
         new(By, $"{SubmissionDigest()}{step}", "desk", expected) { IsFromDesk = true };
 
     /// <summary>Creates an idempotent command from a participant's form on the site.</summary>
-    public Command CreateVisitorCommand(string step = "") =>
-        CreateCommand(step) with
-        {
-            IsFromDesk = false,
-            IsFromPublicForm = true,
-        };
+    public Command CreateVisitorCommand(string step = "") => CreateCommand(step) with { IsFromDesk = false };
 
     /// <summary>Returns an id for a resource that the form creates. The same form always gives the same id.</summary>
     public TId DeriveId<TId>(string prefix, string step = "")

@@ -109,7 +109,7 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
     {
         using var staff = await OpenList();
         await staff.Press("Legg til", ("navn", "Vera"), ("kontakt", Phone));
-        await staff.Press("Legg til", ("navn", "Omar"));
+        await staff.Press("Legg til", ("navn", "Omar"), ("kontakt", "934 56 789"));
         await FreeSeat();
         await FreeSeat();
         await staff.Open(staff.Path);
@@ -131,7 +131,17 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
             gateway.MailRecorder.Refused[address] = MailFault.Refused;
         }
 
-        using var vera = await gateway.SignUp(ApiPath, "Vera", address);
+        await _centre.SendAndWaitForMail(it =>
+            it.Post(
+                $"{ApiPath}/registrations",
+                new
+                {
+                    name = "Vera",
+                    email = address,
+                    phone = Phone,
+                }
+            )
+        );
         await FreeSeat();
 
         await PassHours(49);
@@ -158,17 +168,72 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
     }
 
     [Fact]
-    public async Task a_programs_registration_is_to_be_called_and_expires_as_usual()
+    public async Task a_corrected_address_gets_the_whole_time_to_answer_also_without_a_number()
     {
-        await RegisterByProgram("Vera");
+        var mistyped = gateway.Mailbox("vrea");
+        gateway.MailRecorder.Refused[mistyped] = MailFault.Refused;
+        using var vera = await gateway.SignUp(ApiPath, "Vera", mistyped);
         await FreeSeat();
+        await PassHours(47);
+
+        await vera.Press("Lagre det jeg har rettet", ("epost", gateway.Mailbox("vera")));
+        await _centre.WaitForMail();
+
+        var deadline = Assert.Single(await ReadOfferDeadlines());
+        Assert.Equal(gateway.Clock.Now.AddHours(48), deadline, TimeSpan.FromSeconds(1));
+    }
+
+    [Theory, InlineData(true, Phone), InlineData(true, ""), InlineData(false, "")]
+    public async Task an_offer_waits_only_with_a_number_whoever_has_registered_the_person(bool isProgram, string phone)
+    {
         using var staff = await OpenList();
+        if (isProgram)
+        {
+            await _centre.Key.Post($"{ApiPath}/registrations", new { name = "Vera", phone }).IsStatus(201);
+        }
+        else
+        {
+            await staff.Press("Legg til", ("navn", "Vera"), ("kontakt", phone));
+        }
+
+        await FreeSeat();
+        await staff.Open(staff.Path);
         staff.Shows("Personen har ikke fått beskjed.");
         Assert.Equal(1, CallMailCount);
 
         await PassHours(49);
 
-        Assert.Empty(await ReadOfferDeadlines());
+        DateTimeOffset[] expected = phone == Phone ? [_starts] : [];
+        Assert.Equal(expected, await ReadOfferDeadlines());
+    }
+
+    [Fact]
+    public async Task a_call_is_ticked_off_during_an_outage_and_the_email_still_leaves_afterwards()
+    {
+        var address = gateway.Mailbox("vera");
+        using var vera = await gateway.SignUp(ApiPath, "Vera", address);
+        await _centre.WaitForMail();
+        gateway.MailRecorder.Refused[address] = MailFault.Message;
+        var cancellation = new { to = "cancelled", reason = "Sykdom" };
+        await _centre.SendAndWaitForMail(it => it.Post($"{ApiPath}/shape", cancellation, IfMatch.Any));
+        await PassHours(1);
+        using var staff = await OpenList();
+        staff.Shows("har ikke kommet fram ennå");
+        Assert.True(await HasUndeliveredMailTask());
+
+        await staff.Press("Har fått beskjed");
+
+        staff.Shows("Vera har fått beskjed.");
+        Assert.False(await HasUndeliveredMailTask());
+        await staff.Press("Angre");
+        Assert.True(await HasUndeliveredMailTask());
+        await staff.Press("Har fått beskjed");
+        await PassHours(2);
+        Assert.False(await HasUndeliveredMailTask());
+        gateway.MailRecorder.Refused.TryRemove(address, out _);
+        await PassHours(12);
+        var last = gateway.MailRecorder.Sent.Last(it => it.RecipientAddress == address);
+        Assert.StartsWith("Avlyst", last.Subject, StringComparison.Ordinal);
     }
 
     [Fact]

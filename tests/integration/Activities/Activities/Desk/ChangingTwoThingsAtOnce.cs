@@ -73,20 +73,10 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
             default
         );
 
-        var admitted = (
-            await activity.RegisterAndRecordAttendance(command, new(centre), kari, party: 1, day: null, default)
-        ).Value;
-        var later = await activity.RegisterAndRecordAttendance(
-            NewCommand(),
-            new(centre),
-            kari with
-            {
-                Name = "Ola",
-            },
-            party: 1,
-            Oslo.DayOf(starts).AddDays(2),
-            default
-        );
+        ParticipantAddition arrival = new(new(centre), kari, Party: 1, HasCome: true);
+        var admitted = (await activity.AddParticipant(command, arrival, default)).Value;
+        var early = arrival with { Details = kari with { Name = "Ola" }, Day = Oslo.DayOf(starts).AddDays(2) };
+        var later = await activity.AddParticipant(NewCommand(), early, default);
 
         Assert.Equal((entered.Value!.Id, RegistrationState.Attended), (admitted!.Id, admitted.State));
         Assert.Null(later.Refusal);

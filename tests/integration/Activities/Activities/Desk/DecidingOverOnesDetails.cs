@@ -77,7 +77,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
             (Field(eva, "navn"), Field(eva, "epost"), Field(eva, "merknad"))
         );
 
-        eva.Shows("får ikke varsel om det du skriver her");
+        eva.Shows("får de som arrangerer, varsel");
         await eva.Press("Lagre det jeg har rettet", ("navn", "Eva Riktig"), ("merknad", ""));
         Assert.Equal(("Eva Riktig", ""), (Field(eva, "navn"), Field(eva, "merknad")));
         await eva.Press("Lagre det jeg har rettet", ("epost", ""));

@@ -85,7 +85,7 @@ public class HelpingAtTheDoor(RunningGateway gateway)
     {
         var (organiser, _) = await Open(isSoon: true);
         using var disposed = organiser;
-        await organiser.Press("Legg til", ("navn", "Ola"), ("antall", "2"));
+        await organiser.Press("Legg til og kryss av", ("navn", "Ola"), ("antall", "2"));
         await organiser.Press("Lag en lenke");
         using var volunteer = await Volunteer(LinkIn(organiser));
         await volunteer.Press("Åpne lista");

@@ -354,7 +354,7 @@ public class SigningUp(RunningGateway gateway)
         using var first = await SignUp(activity, "Ola", "912 34 567");
         await organiser.Open($"{path}/folk");
 
-        await organiser.Press("Legg til", ("navn", "Eva"));
+        await organiser.Press("Legg til og kryss av", ("navn", "Eva"));
 
         Assert.Contains(
             "Har møtt",

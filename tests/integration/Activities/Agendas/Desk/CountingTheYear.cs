@@ -284,8 +284,8 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
         await _day.SetClockTo(13);
         foreach (var activity in new[] { withSignUp, ticked })
         {
-            await _day.AddParticipant(activity, "Per Prøve", "");
-            await _day.AddParticipant(activity, "Liv Prøve", "");
+            await _day.AddParticipant(activity, "Per Prøve", "", hasCome: true);
+            await _day.AddParticipant(activity, "Liv Prøve", "", hasCome: true);
         }
 
         await _day.SetClockTo(20);

@@ -156,6 +156,8 @@ public class FollowingTasks(AgeingSessions gateway)
 
         using var twice = await gateway.SignUp(activity, "Liv Lie", "912 00 002");
         await _follower.Follow(owner, WaitingTypes.Duplicate, "Liv Lie");
+        await waiting.Press("Lagre det jeg har rettet", ("merknad", "Tåler ikke nøtter"));
+        await _follower.Follow(owner, WaitingTypes.NeedsChanged, "Tåler ikke nøtter");
         var address = gateway.Mailbox("per");
         gateway.MailRecorder.Refused[address] = MailFault.Refused;
         using var mistyped = await gateway.SignUp(activity, "Per", address);

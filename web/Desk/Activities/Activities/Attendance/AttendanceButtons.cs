@@ -9,6 +9,7 @@ internal static class AttendanceButtons
     public const string ReplaceLink = "ny-lenke";
     public const string Correct = "rett";
     public const string Add = "ny";
+    public const string AddArrived = "ny-har-kommet";
     public const string SendMessage = "beskjed";
     public const string MakeDoorLink = "lenke";
     public const string WithdrawDoorLink = "trekk";
@@ -19,7 +20,7 @@ internal static class AttendanceButtons
     public const string Erase = "slett";
     public const string Remove = "fjern";
     public const string CompleteFollowUp = "kontaktet";
-
+    public const string MarkNeedsAsRead = "lest";
     public const string UndoCall = "ikke-kontaktet";
 
     public static ImmutableArray<string> All { get; } =
@@ -28,6 +29,7 @@ internal static class AttendanceButtons
         ReplaceLink,
         Correct,
         Add,
+        AddArrived,
         SendMessage,
         MakeDoorLink,
         WithdrawDoorLink,
@@ -38,6 +40,7 @@ internal static class AttendanceButtons
         Erase,
         Remove,
         CompleteFollowUp,
+        MarkNeedsAsRead,
         UndoCall,
     ];
 

@@ -34,13 +34,14 @@ internal sealed class AttendanceCommands(
         var command = request.CreateCommand();
         return (Button, address.Person) switch
         {
-            (AttendanceButtons.Add, _) => await AddParticipant(command, cancellation),
+            (AttendanceButtons.Add or AttendanceButtons.AddArrived, _) => await AddParticipant(command, cancellation),
             (AttendanceButtons.SendMessage, _) => await SendMessage(command, cancellation),
             (AttendanceButtons.MakeDoorLink or AttendanceButtons.WithdrawDoorLink, _) => await ChangeDoorLink(
                 command,
                 cancellation
             ),
             (AttendanceButtons.CompleteFollowUp, { } id) => await CompleteFollowUps(id, cancellation),
+            (AttendanceButtons.MarkNeedsAsRead, { } id) => await MarkNeedsAsRead(command, id, cancellation),
             (AttendanceButtons.UndoCall, { } id) => await UndoCall(command, id, cancellation),
             (_, { } id) => (await ChangeRegistration(command, id, cancellation)).Select(RedirectAfterChange),
             _ => request.Context.Words.UnknownButton,
@@ -96,15 +97,14 @@ internal sealed class AttendanceCommands(
 
     private async Task<Outcome<DeskResponse>> AddParticipant(Command command, CancellationToken cancellation)
     {
-        var party = request.PartySize ?? 1;
-        var added = await activity.RegisterAndRecordAttendance(
-            command,
+        ParticipantAddition addition = new(
             request.Organisation,
             request.ReadRegistrant(),
-            party,
-            address.Day,
-            cancellation
+            request.PartySize ?? 1,
+            HasCome: Button == AttendanceButtons.AddArrived,
+            address.Day
         );
+        var added = await activity.AddParticipant(command, addition, cancellation);
 
         // The form stays open, because staff often add several people in a row.
         return added.Select(it => ParticipantConfirmation.Redirect(address.Url, it, ActivityMessages.ListUpdated));
@@ -160,6 +160,27 @@ internal sealed class AttendanceCommands(
             );
     }
 
+    private async Task<Outcome<DeskResponse>> MarkNeedsAsRead(
+        Command command,
+        RegistrationId id,
+        CancellationToken cancellation
+    )
+    {
+        ParticipantFollowUp followUp = new(id, FollowUpKind.Needs) { ListedAt = ReadListedAt() };
+        if (await activity.MarkParticipantAsContacted(command, followUp, changesSeen: 0, cancellation) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var open = await activity.ListParticipantsToContact(request.By, hasMail: true, cancellation);
+        if (open.Any(it => it.Id == id && it.Kind == FollowUpKind.Needs))
+        {
+            return DeskWords.InvalidInputRefusal(request.Context.Words.NeedsChangedAgain);
+        }
+
+        return DeskResponse.Redirect(address.ListUrl, ActivityMessages.ListUpdated);
+    }
+
     private async Task<Outcome<DeskResponse>> UndoCall(
         Command command,
         RegistrationId id,
@@ -191,7 +212,7 @@ internal sealed class AttendanceCommands(
         return kind switch
         {
             _ when refusal is not null => refusal,
-            FollowUpKind.Undelivered => await WarnOfLaterFailedMail(person, cancellation),
+            FollowUpKind.Undelivered => await WarnOfLaterUndeliveredMail(person, cancellation),
             FollowUpKind.Message => await WarnOfLaterMessage(person, cancellation),
             _ => null,
         };
@@ -207,10 +228,10 @@ internal sealed class AttendanceCommands(
     }
 
     /// <summary>Explains why somebody is still listed after a call has been recorded; null if they are not.</summary>
-    private async Task<Refusal?> WarnOfLaterFailedMail(RegistrationView person, CancellationToken cancellation)
+    private async Task<Refusal?> WarnOfLaterUndeliveredMail(RegistrationView person, CancellationToken cancellation)
     {
         var undelivered = await attention.Undelivered([person.Id], cancellation);
-        if (!undelivered.Any(it => it is { Trouble: MailTrouble.Failed, IsFollowedUp: false }))
+        if (!undelivered.Any(it => !it.IsFollowedUp))
         {
             return null;
         }

@@ -14,7 +14,7 @@ public sealed record AttendanceListModel(
     AttendanceListAddress Address
 )
 {
-    /// <summary>True if somebody who is added now has also attended.</summary>
+    /// <summary>True if somebody who is added now can also be checked in.</summary>
     public bool ChecksInAddedPeople { get; init; }
 
     /// <summary>False if the installation sends no e-mail.</summary>
@@ -33,7 +33,10 @@ public sealed record AttendanceListModel(
     /// <summary>Those whom organisers should contact.</summary>
     public ImmutableArray<ParticipantFollowUp> FollowUps { get; init; } = [];
 
-    /// <summary>The same people and those whose e-mail has not arrived, with what to tell each.</summary>
+    /// <summary>Those whose changed note or answers no organiser has read.</summary>
+    public ImmutableArray<RegistrationId> ChangedNeeds { get; init; } = [];
+
+    /// <summary>Those to contact and those whose e-mail has not arrived, with what to tell each.</summary>
     public ImmutableArray<PendingCall> Calls { get; init; } = [];
 
     /// <summary>The messages to all participants, oldest first.</summary>

@@ -61,10 +61,9 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     private Task<DeskResponse> ApplyButton(DeskRequest request, ActivityId id, CancellationToken cancellation)
     {
         var button = AttendanceButtons.PressedIn(request);
-        var hasImpossibleEmail =
-            button == AttendanceButtons.Add
-                ? request.ReadRegistrant().Email is not null && request.HasInvalidEmail("kontakt")
-                : request.HasInvalidEmail("epost");
+        var hasImpossibleEmail = button is AttendanceButtons.Add or AttendanceButtons.AddArrived
+            ? request.ReadRegistrant().Email is not null && request.HasInvalidEmail("kontakt")
+            : request.HasInvalidEmail("epost");
         if (hasImpossibleEmail)
         {
             return Show(request.WithError(request.Context.Words.WriteWholeAddress), cancellation);

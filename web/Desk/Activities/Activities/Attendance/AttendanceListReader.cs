@@ -19,11 +19,13 @@ internal sealed class AttendanceListReader(IGrainFactory grains) : ISingleton
 
         var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
         var list = await BuildModel(request, activity.Value, registrations.Value, cancellation);
+        var followUps = await grain.ListParticipantsToContact(request.By, mail.IsAvailable, cancellation);
         list = list with
         {
             CanSendMail = mail.IsAvailable,
             CheckInLink = await grain.DoorLink(request.By, cancellation),
-            FollowUps = await grain.ListParticipantsToContact(request.By, mail.IsAvailable, cancellation),
+            FollowUps = followUps.RemoveAll(it => it.Kind == FollowUpKind.Needs),
+            ChangedNeeds = [.. followUps.Where(it => it.Kind == FollowUpKind.Needs).Select(it => it.Id)],
             Messages = await grain.ListSentMessages(request.By, cancellation),
         };
         return list with { Calls = await CallList.Load(request, list, cancellation) };

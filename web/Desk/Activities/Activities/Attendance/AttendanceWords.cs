@@ -140,6 +140,15 @@ internal static class AttendanceWords
             "Dei står på lista også dei neste gongene, til du melder dei av.",
             "They stay on the list for the remaining sessions until you remove them."];
         public string SignSomebodyUp => words["Meld på noen", "Meld på nokon", "Sign someone up"];
+        public string SignUpOrAddArrived => words[
+            "Meld på noen, eller legg til noen som har kommet",
+            "Meld på nokon, eller legg til nokon som har kome",
+            "Sign someone up, or add someone who has arrived"];
+        public string AddAndCheckIn => words["Legg til og kryss av", "Legg til og kryss av", "Add and check in"];
+        public string CheckInOnlyArrived => words[
+            "Kryss bare av dem som har kommet. De teller med, også når det er fullt. Andre havner da bakerst på ventelista.",
+            "Kryss berre av dei som har kome. Dei tel med, også når det er fullt. Andre hamnar då bakarst på ventelista.",
+            "Only check in people who have arrived. They count even if it is full, while anyone else joins the end of the waiting list."];
         public string PrintOrDownload => words[
             "Skriv ut eller last ned",
             "Skriv ut eller last ned",

@@ -76,13 +76,15 @@ internal static class CallList
     private static PendingCall ToPending(RegistrationView person, AttendanceListModel list, CallLog log)
     {
         var kinds = list.FollowUpsOf(person);
-        var isUnreached = list.NeedsCallAboutMail(person) && !list.IsUntoldOffer(person);
-        if (isUnreached && list.MailTroubleOf(person) == MailTrouble.Failed)
+        var change = log.Changes.FirstOrDefault(it => it.Id == person.Id && !it.IsOver);
+
+        // The call about an offer alone ends with its answer.
+        var isUnreached = list.NeedsCallAboutMail(person) && (change is not null || !list.IsUntoldOffer(person));
+        if (isUnreached)
         {
             kinds = kinds.Add(FollowUpKind.Undelivered);
         }
 
-        var change = log.Changes.FirstOrDefault(it => it.Id == person.Id);
         if (kinds.Contains(FollowUpKind.Change))
         {
             // Releases before 0.6.0 did not record what had changed.
