@@ -12,6 +12,11 @@ internal static class ChangeTicks
     /// <summary>Sends every change, if the page lists them.</summary>
     public static Task TickAllChanges(this Visitor writer, string button)
     {
+        if (writer.Page.QuerySelector<IHtmlButtonElement>(".review [name=ta-alle]") is { } takeAll)
+        {
+            return writer.Press(takeAll, []);
+        }
+
         var keys = writer.Ticks().Select(it => it.Value).ToArray();
         return keys is [] ? Task.CompletedTask : writer.Press(button, ("endring", keys));
     }

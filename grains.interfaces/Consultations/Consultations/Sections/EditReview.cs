@@ -23,6 +23,9 @@ public enum ChangeDoubt
 
     /// <summary>A version is erased, so nobody can tell. An older copy can have the erased words.</summary>
     ErasedHistory,
+
+    /// <summary>It writes a new sentence instead of a similar, newer one. The editor can also keep both.</summary>
+    ResemblesNewerWords,
 }
 
 /// <summary>The request to compare a whole section, as somebody has edited it, with a stored version.</summary>
@@ -35,6 +38,13 @@ public sealed partial record EditToReview(int Section, int BasedOn, string Text)
     /// <summary>The keys of the changes to apply in <see cref="EditReview.Result"/>.</summary>
     [Id(0)]
     public ImmutableArray<string> ChosenKeys { get; init; } = [];
+
+    /// <summary>
+    /// The keys of changes with <see cref="ChangeDoubt.ResemblesNewerWords"/> that are to add their sentences, and to
+    /// leave the newer ones.
+    /// </summary>
+    [Id(1)]
+    public ImmutableArray<string> KeysKeepingBoth { get; init; } = [];
 }
 
 /// <summary>The changes that an edit makes to a version of a section.</summary>
@@ -57,7 +67,7 @@ public sealed partial record EditReview(
 [GenerateSerializer, Immutable, Alias("listed-change")]
 public sealed partial record ListedChange(string Key, ChangeDoubt Doubt, ImmutableArray<PassageChange> Passages)
 {
-    /// <summary>The heading above it, in Markdown; null if there is none.</summary>
+    /// <summary>The heading above it, in Markdown; null if there is none, and for a heading.</summary>
     [Id(0)]
     public string? Heading { get; init; }
 

@@ -67,7 +67,7 @@ internal sealed partial class ConsultationGrain : IConsultationSections
         }
 
         var versions = await ReadVersionsWithTexts(edit.Section, cancellation);
-        return new EditReviewer(Committed.Response, versions).Review(by, edit);
+        return new EditReviewer(versions).Review(edit);
     }
 
     public Task<Outcome<ResponseView>> MoveSection(

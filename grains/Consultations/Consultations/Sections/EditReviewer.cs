@@ -9,14 +9,14 @@ internal sealed record VersionWithText(SectionVersion Version, string Text);
 
 /// <summary>Decides whether somebody must see the changes of a whole section before they go out. Pure.</summary>
 /// <param name="versions">All versions of the section, oldest first.</param>
-internal sealed class EditReviewer(JointResponse response, List<VersionWithText> versions)
+internal sealed class EditReviewer(List<VersionWithText> versions)
 {
     /// <summary>An editor remembers this many changes of her own, and more can hide one that is not.</summary>
     private const int MaxUnlistedChanges = 3;
 
     private bool HasErasedVersion => versions.Exists(it => it.Version.IsErased);
 
-    public Outcome<EditReview> Review(Caller by, EditToReview edit)
+    public Outcome<EditReview> Review(EditToReview edit)
     {
         var (text, invalid) = NormalisedText.Normalise(edit.Text);
         if (text is null)
@@ -40,9 +40,10 @@ internal sealed class EditReviewer(JointResponse response, List<VersionWithText>
 
         var hasManyChanges = reviewed.IsRewrite || changes.Length > MaxUnlistedChanges;
         var hasDoubts = changes.Any(it => it.Doubt != ChangeDoubt.None);
-        var needsAttention = hasManyChanges || hasDoubts || reviewed.MayReplaceUnseenWords;
-        var mustBeShown = needsAttention && (HasErasedVersion || HasWorkOfOthers(by));
-        return new EditReview(basedOn.Version.Number, changes, mustBeShown, reviewed.Apply(edit.ChosenKeys));
+        var isFirstDraft = !HasErasedVersion && versions.TrueForAll(it => it.Text.Length == 0);
+        var mustBeShown = !isFirstDraft && (hasManyChanges || hasDoubts);
+        var result = reviewed.Apply(edit.ChosenKeys, edit.KeysKeepingBoth);
+        return new EditReview(basedOn.Version.Number, changes, mustBeShown, result);
     }
 
     private WordingHistory HistoryAround(int number, BlockText text)
@@ -51,13 +52,5 @@ internal sealed class EditReviewer(JointResponse response, List<VersionWithText>
         var earlier = sinceFirstDraft.Where(it => it.Version.Number < number).Select(it => it.Text);
         var later = sinceFirstDraft.Where(it => it.Version.Number > number).Select(it => it.Text);
         return new(text, earlier, [.. later]);
-    }
-
-    private bool HasWorkOfOthers(Caller by)
-    {
-        var written = versions.SkipWhile(it => it.Text.Length == 0).Select(it => it.Version).ToList();
-        var hasOtherWriter = written.Exists(it => it.Person != by.Person || it.Organisation != by.Organisation);
-        var hasReplies = response.AmendmentCount > 0 || !response.Verdicts.IsEmpty;
-        return hasOtherWriter || (hasReplies && written is not []);
     }
 }

@@ -146,6 +146,11 @@ internal sealed class BlockSteps
         var old = Before.Blocks[pair.Old.Start];
         var written = After.Blocks[pair.New.Start];
         SentenceSteps sentences = new(old, written.Body, _history);
+        if (sentences.Steps.Any(it => it.KeepingBoth is not null) && ReplacesOnlyNewerSentences(pair))
+        {
+            return AddRivals(old, written);
+        }
+
         if (written.HasOtherMarkerThan(old))
         {
             var ofMarker = _history.HadMarkerOf(written) ? ChangeDoubt.RestoresEarlierWording : ChangeDoubt.None;
@@ -158,8 +163,28 @@ internal sealed class BlockSteps
 
     private bool HaveSimilarSentences(BlockPair pair)
     {
-        var old = Before.SentencesAt(pair.Old.Start).ConvertAll(WordSet.Of);
-        return After.SentencesAt(pair.New.Start).Select(WordSet.Of).Any(it => old.Exists(it.Resembles));
+        var old = Before.SentencesAt(pair.Old.Start);
+        var written = After.SentencesAt(pair.New.Start);
+        if (old is [var one] && written is [var other])
+        {
+            return SentenceComparison.AreAlike(one, other);
+        }
+
+        var oldWords = old.ConvertAll(WordSet.Of);
+        return written.Select(WordSet.Of).Any(it => oldWords.Exists(it.Resembles));
+    }
+
+    private bool ReplacesOnlyNewerSentences(BlockPair pair) =>
+        Before.SentencesAt(pair.Old.Start).TrueForAll(it => _history.CheckDeleted(it) != ChangeDoubt.None)
+        && _history.IsWhollyNew(After.Blocks[pair.New.Start].Body);
+
+    /// <summary>If both are kept, they are two items or paragraphs, and not two sentences of one.</summary>
+    private Piece AddRivals(MarkdownBlock old, MarkdownBlock written)
+    {
+        var step = EditStep.OfRivals(old.Body, written.Body);
+        step.Passage = new(old.From, old.Marker + old.Body, written.Marker + written.Body);
+        Steps.Add(step);
+        return new Alternative<MarkdownBlock>(step, [old], [written]).Choose;
     }
 
     /// <summary>The two blocks share only their place. One can be her own, and the other somebody else's.</summary>

@@ -19,8 +19,17 @@ internal sealed class EditStep(string removed, string written, ChangeDoubt doubt
     /// <inheritdoc cref="ListedChange.MovedAfter"/>
     public string? MovedAfter { get; init; }
 
-    /// <inheritdoc cref="WordingHistory.FitsEarlierWordingToo"/>
-    public bool FitsEarlierWordingToo { get; init; }
+    /// <summary>The step that adds its words and removes nothing; null unless they rival newer ones.</summary>
+    /// <seealso cref="WordingHistory.IsRivalOf"/>
+    public EditStep? KeepingBoth { get; private init; }
+
+    public bool OnlyRemovesNewerWords => doubt == ChangeDoubt.RemovesAddition && written.Length == 0;
+
+    public static EditStep OfRivals(string present, string written) =>
+        new(present, written, ChangeDoubt.RemovesAddition)
+        {
+            KeepingBoth = new(removed: "", written, ChangeDoubt.None),
+        };
 
     /// <summary>The first of several doubts, in the order of <see cref="ChangeDoubt"/>.</summary>
     public static ChangeDoubt FirstOf(IEnumerable<ChangeDoubt> doubts) =>
@@ -32,5 +41,10 @@ internal sealed class EditStep(string removed, string written, ChangeDoubt doubt
 internal sealed record Alternative<T>(EditStep? Step, List<T> Without, List<T> With)
 {
     public List<T> Choose(IReadOnlySet<EditStep> applied) =>
-        Step is not null && applied.Contains(Step) ? With : Without;
+        Step switch
+        {
+            { } step when applied.Contains(step) => With,
+            { KeepingBoth: { } addition } when applied.Contains(addition) => [.. Without, .. With],
+            _ => Without,
+        };
 }

@@ -26,7 +26,7 @@ internal sealed class ReviewedEdit
         _after = after.Text;
         _history = history;
         _steps = new(before, BlockText.Of(after.Text), history);
-        var groups = IsRewrite ? [_steps.Steps] : GroupEndsOfMoves(_steps.Steps);
+        var groups = IsRewrite ? [_steps.Steps] : StepGroups.Of(_steps.Steps);
         foreach (var equal in groups.OrderBy(it => it[0].Passage.From).GroupBy(DescribeSteps))
         {
             foreach (var (index, steps) in equal.Index())
@@ -39,40 +39,35 @@ internal sealed class ReviewedEdit
     /// <summary>True if it has so many changes that they are listed as one.</summary>
     public bool IsRewrite => _steps.Steps.Count > MaxSteps;
 
-    /// <summary>True if a change replaces words that its editor has perhaps never seen.</summary>
-    public bool MayReplaceUnseenWords => _steps.Steps.Exists(it => it.FitsEarlierWordingToo);
-
     public ImmutableArray<ListedChange> ListChanges() => [.. _stepsByKey.Select(it => ToChange(it.Key, it.Value))];
 
     /// <summary>The text with the changes that have these keys. Unknown keys are ignored.</summary>
-    public string Apply(IEnumerable<string> keys)
+    /// <param name="keepingBoth">The keys of the changes whose words are added beside the similar, newer ones.</param>
+    public string Apply(IEnumerable<string> keys, IEnumerable<string> keepingBoth)
     {
-        var applied = keys.Where(_stepsByKey.ContainsKey).SelectMany(it => _stepsByKey[it]).ToHashSet();
+        var applied = FindChanges(keys).SelectMany(it => it).ToHashSet();
         if (applied.Count == _steps.Steps.Count)
         {
             return _after;
         }
 
+        var questions = FindChanges(keepingBoth.Except(keys)).Where(IsQuestion).SelectMany(it => it);
+        applied.UnionWith(questions.Where(it => !it.OnlyRemovesNewerWords).Select(it => it.KeepingBoth ?? it));
         return applied.Count == 0 ? _before.Text : _steps.Apply(applied);
     }
 
-    /// <summary>Half of a move would lose or double a sentence.</summary>
-    private static List<List<EditStep>> GroupEndsOfMoves(List<EditStep> steps)
-    {
-        var changes = steps.ConvertAll(it => new ParagraphChange(from: 0, it.Removed, it.Written));
-        var groups = Enumerable.Range(0, steps.Count).ToArray();
-        for (var later = 1; later < steps.Count; later++)
-        {
-            for (var earlier = 0; earlier < later; earlier++)
-            {
-                if (changes[earlier].ExchangesTextWith(changes[later]))
-                {
-                    groups.AsSpan().Replace(groups[later], groups[earlier]);
-                }
-            }
-        }
+    private IEnumerable<List<EditStep>> FindChanges(IEnumerable<string> keys) =>
+        keys.Where(_stepsByKey.ContainsKey).Select(it => _stepsByKey[it]);
 
-        return [.. steps.Index().GroupBy(it => groups[it.Index], it => it.Item).Select(it => it.ToList())];
+    /// <summary>True if new sentences meet similar, newer ones, and keeping both would undo nothing.</summary>
+    private bool IsQuestion(List<EditStep> steps)
+    {
+        var others = steps.FindAll(it => it.KeepingBoth is null && !it.OnlyRemovesNewerWords);
+        var removesNewerWords = others.Count < steps.Count;
+        var othersUndoNothing = others.TrueForAll(it => it.Doubt == ChangeDoubt.None || it.Removed.Length == 0);
+        var written = steps.Select(it => it.Written).Where(it => it.Length > 0).ToList();
+        var writesOnlyNewSentences = written is not [] && written.TrueForAll(_history.IsWhollyNew);
+        return !IsRewrite && removesNewerWords && othersUndoNothing && writesOnlyNewSentences;
     }
 
     /// <summary>It has no position, so that a key outlasts changes elsewhere in the text.</summary>
@@ -90,17 +85,26 @@ internal sealed class ReviewedEdit
             return new(key, doubt, [new PassageChange(From: 0, _before.Text, _after)]);
         }
 
-        var above = _before.Blocks.TakeWhile(it => it.From < steps[0].Passage.From);
+        var first = steps[0].Passage;
+        var above = _before.Blocks.TakeWhile(it => it.From < first.From);
+        var isHeading = BeginsWithHeading(first.Before) || BeginsWithHeading(first.After);
         return new(key, ChooseWarning(steps), [.. steps.Select(it => it.Passage)])
         {
-            Heading = above.LastOrDefault(it => it.IsHeading)?.Body,
+            Heading = isHeading ? null : above.LastOrDefault(it => it.IsHeading)?.Body,
             MovedAfter = steps[0].MovedAfter,
         };
     }
 
+    private static bool BeginsWithHeading(string passage) => BlockText.Of(passage).Blocks is [{ IsHeading: true }, ..];
+
     /// <summary>Words of her own must not look like an older copy's, or she leaves them unticked.</summary>
     private ChangeDoubt ChooseWarning(List<EditStep> steps)
     {
+        if (IsQuestion(steps))
+        {
+            return ChangeDoubt.ResemblesNewerWords;
+        }
+
         var doubt = steps is [var only] ? only.Doubt : ChooseWarningForMove(steps);
         var losesOwnWords = doubt != ChangeDoubt.None && steps.Exists(it => _history.HasNewSentence(it.Written));
         return losesOwnWords ? ChangeDoubt.BuildsOnEarlierWording : doubt;

@@ -90,16 +90,19 @@ internal sealed class SentenceSteps
             return;
         }
 
+        if (_history.IsRivalOf(old.Text, written.Text))
+        {
+            _sentences.Add(new(EditStep.OfRivals(old.Text, written.Text), [old], [written]));
+            return;
+        }
+
         var writing = _history.CheckWritten(written.Text, old.Text);
-        var areAlike = WordSet.Of(old.Text).Resembles(WordSet.Of(written.Text));
+        var areAlike = SentenceComparison.AreAlike(old.Text, written.Text);
         var deletion = areAlike ? ChangeDoubt.None : _history.CheckDeleted(old.Text);
         var isOnlyOneInDoubt = (deletion == ChangeDoubt.None) != (writing == ChangeDoubt.None);
         if (areAlike || !isOnlyOneInDoubt || _history.HasReplacedAnother(old.Text))
         {
-            EditStep step = new(old.Text, written.Text, EditStep.FirstOf([writing, deletion]))
-            {
-                FitsEarlierWordingToo = _history.FitsEarlierWordingToo(written.Text, old.Text),
-            };
+            EditStep step = new(old.Text, written.Text, EditStep.FirstOf([writing, deletion]));
             _sentences.Add(new(step, [old], [written]));
             return;
         }

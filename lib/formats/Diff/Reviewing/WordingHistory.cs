@@ -1,12 +1,14 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Shared.Texts.Merging;
+using static NetworkBackend.Shared.Texts.Reviewing.SentenceComparison;
 
 namespace NetworkBackend.Shared.Texts.Reviewing;
 
 /// <summary>Knows the sentences that a text has had, and so can tell an edit from the return of an older copy.</summary>
 /// <remarks>
-/// Rejected alternative: taking the nearest stored version as the base of the edit. One sentence that happens to fit
-/// another version chooses the wrong base, and the changes in between are then undone.
+/// <para>Words are newer if some earlier version lacked them, whoever wrote them. Any copy may be of that version.</para>
+/// <para>Rejected alternative: taking the nearest stored version as the base of the edit. One sentence that happens to
+/// fit another version chooses the wrong base, and the changes in between are then undone.</para>
 /// </remarks>
 internal sealed class WordingHistory
 {
@@ -49,13 +51,35 @@ internal sealed class WordingHistory
             return replaced.Length == 0 ? ChangeDoubt.RestoresRemovedText : ChangeDoubt.RestoresEarlierWording;
         }
 
-        var isCloserToRemoved = DistanceToRemoved(written) < CountChangedWords(replaced, written);
-        return isCloserToRemoved ? ChangeDoubt.BuildsOnEarlierWording : ChangeDoubt.None;
+        var words = WordSet.Of(written);
+        var similar = _removed.Where(it => words.Resembles(it.Value)).Select(it => it.Key);
+        var buildsOnRemoved = similar.Any(it => IsCloser(it) || RestoresWordsOf(it, written, replaced));
+        return buildsOnRemoved ? ChangeDoubt.BuildsOnEarlierWording : ChangeDoubt.None;
+
+        bool IsCloser(string removed) => CountChangedWords(removed, written) < CountChangedWords(replaced, written);
     }
 
-    /// <summary>True if it changes the very words that somebody has changed, so that any copy could have given it.</summary>
-    public bool FitsEarlierWordingToo(string written, string replaced) =>
-        DistanceToRemoved(written) == CountChangedWords(replaced, written);
+    /// <summary>
+    /// True if a new sentence would take newer words from a similar one. It is either meant to replace that one, or was
+    /// written in a copy that lacked it.
+    /// </summary>
+    public bool IsRivalOf(string present, string written)
+    {
+        if (!_addedLater.Contains(present) || _removed.ContainsKey(written) || !AreAlike(present, written))
+        {
+            return false;
+        }
+
+        var earlier = FindEarlierWordings(present);
+        var lost = FindWordsBeyond(present, written);
+        var losesNewerWords = earlier.Exists(it => lost.Overlaps(FindWordsBeyond(present, it)));
+        var isEditOfEarlierWording = !earlier.Contains("") && CheckWritten(written, present) != ChangeDoubt.None;
+        return losesNewerWords && !isEditOfEarlierWording;
+    }
+
+    /// <summary>True if no version has had any sentence of a passage.</summary>
+    public bool IsWhollyNew(string passage) =>
+        !SentenceSplitter.SentencesOf(passage).Exists(it => _removed.ContainsKey(it) || _versions[^1].CountOf(it) > 0);
 
     /// <summary>True if a passage has a sentence that no version has had, and so is its editor's own.</summary>
     public bool HasNewSentence(string passage) => !SentenceSplitter.SentencesOf(passage).All(WasEverWritten);
@@ -73,12 +97,22 @@ internal sealed class WordingHistory
     private bool WasEverWritten(string sentence) =>
         _versions.Exists(it => it.Text.Contains(sentence, StringComparison.Ordinal));
 
-    /// <summary>Null if no removed sentence resembles it.</summary>
-    private int? DistanceToRemoved(string written)
+    /// <summary>What the versions that lacked a sentence had instead; empty where they had nothing like it.</summary>
+    private List<string> FindEarlierWordings(string sentence)
     {
-        var words = WordSet.Of(written);
-        return _removed.Where(it => words.Resembles(it.Value)).Min(it => (int?)CountChangedWords(it.Key, written));
+        var words = WordSet.Of(sentence);
+        var having = _versions.FindAll(it => it.CountOf(sentence) > 0);
+        var candidates = _removed
+            .Where(it => words.Resembles(it.Value) && !having.Exists(version => version.CountOf(it.Key) > 0))
+            .Select(it => it.Key)
+            .OrderBy(it => CountChangedWords(it, sentence))
+            .ToList();
+        var lacking = _versions.Where(it => it.CountOf(sentence) < _versions[^1].CountOf(sentence));
+        return [.. lacking.Select(version => candidates.Find(it => version.CountOf(it) > 0) ?? "").Distinct()];
     }
+
+    private static bool RestoresWordsOf(string removed, string written, string replaced) =>
+        FindWordsBeyond(written, replaced).Overlaps(FindWordsBeyond(removed, replaced));
 
     private static IEnumerable<string> FindRewritings((BlockText Before, BlockText After) versions)
     {
@@ -92,12 +126,4 @@ internal sealed class WordingHistory
         (block.MarkerStyle, SentenceSplitter.SentencesOf(block.Body).FirstOrDefault(""));
 
     private static HashSet<string> SentencesOf(BlockText text) => [.. text.PositionsBySentence.Select(it => it.Key)];
-
-    private static int CountChangedWords(string before, string after)
-    {
-        var (old, written) = Tokens.Tokenise(before, after);
-        EditScript script = new(old.TokenIds, written.TokenIds);
-        script.MarkDifferencesIn(new EditGraphBox(0, old.TokenIds.Length, 0, written.TokenIds.Length));
-        return script.Removed.Concat(script.Added).Count(isChanged => isChanged);
-    }
 }

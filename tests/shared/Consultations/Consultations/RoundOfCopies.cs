@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using NetworkBackend.Consultations;
 using NetworkBackend.Html.Converting;
@@ -9,12 +8,14 @@ using NetworkBackend.Web.Desk.Pasting;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>
-/// Centres edit old and fresh copies of a letter, while its lead accepts and corrects. Every sentence begins with a
-/// word of its own, which says what became of it.
+/// Centres edit old and fresh copies of a letter, while its lead accepts and corrects. Every sentence ends with a
+/// word of its own, which says what became of it. Some begin like a newer sentence.
 /// </summary>
 /// <param name="copyAsHtml">Takes a text to another program, and returns what that copies.</param>
 internal sealed partial class RoundOfCopies(int seed, Func<string, Task<string>> copyAsHtml)
 {
+    private const int MinSharedWords = 5;
+
     private static readonly string[] syllables = ["ba", "de", "fi", "go", "hå", "ke", "lø", "mu", "ny", "ræ"];
 
     private readonly Random _random = new(seed);
@@ -22,6 +23,11 @@ internal sealed partial class RoundOfCopies(int seed, Func<string, Task<string>>
     private int _nextId;
 
     public int UntickedChanges { get; private set; }
+
+    public int Questions { get; private set; }
+
+    /// <summary>True if the lead pastes and saves all copies herself.</summary>
+    public bool HasSoleWriter { get; init; }
 
     private string Today => _versions[^1];
 
@@ -46,27 +52,51 @@ internal sealed partial class RoundOfCopies(int seed, Func<string, Task<string>>
         var html = await copyAsHtml(edited);
         var pasted = EditedTexts.MatchReplacedText(ClipboardText.ToMarkdown(html)!, Today);
 
-        var changes = Review(pasted, chosen: []).Changes.ToLookup(it => it.Doubt == ChangeDoubt.None);
-        var result = Review(pasted, [.. changes[true].Select(it => it.Key)]).Result;
+        var review = Review(pasted, chosen: [], keepingBoth: []);
+        var changes = review.Changes.ToLookup(it => it.Doubt == ChangeDoubt.None);
+        var questions = changes[false].Where(it => it.Doubt == ChangeDoubt.ResemblesNewerWords).ToList();
+        var result = review.MustBeShown ? Review(pasted, changes[true], keepingBoth: []).Result : Normalise(pasted);
+        var withBoth = Review(pasted, changes[true], questions).Result;
 
         var story = $"Seed {seed}: the copy\n{copy}\nedited to\n{pasted}\nmeets\n{Today}\nand gives\n{result}";
-        Assert.True(ListOthers(Today, touched).SequenceEqual(ListOthers(result, touched)), story);
+        Assert.True(ListOthers(Today, touched).SequenceEqual(ListOthers(result, touched)), $"Changed. {story}");
+        Assert.True(ListOthers(Today, touched).SequenceEqual(ListOthers(withBoth, touched)), $"Both. {story}");
         Assert.All(touched, id =>
             Assert.True(HasArrivedOrIsListed(id, edited, result, changes[false]), $"{id} {story}")
         );
+        AssertNothingIsUndone(result, story);
         UntickedChanges += changes[false].Count();
-        _versions.Add(Accept(result));
+        Questions += questions.Count;
+        _versions.Add(HasSoleWriter ? Normalise(result) : Accept(result));
     }
 
-    private EditReview Review(string text, ImmutableArray<string> chosen)
+    private void AssertNothingIsUndone(string result, string story)
+    {
+        var today = ListWords(Today);
+        var versions = _versions.ConvertAll(ListWords);
+        var newer = today.Where(word => versions.Exists(it => !it.Contains(word)));
+        var removed = versions.SelectMany(it => it).Except(today);
+        var ids = SentencePattern().Matches(result).Select(IdOf).ToList();
+
+        Assert.True(ListWords(result).IsSupersetOf(newer), $"A newer word is lost. {story}");
+        Assert.False(ListWords(result).Overlaps(removed), $"A removed word has returned. {story}");
+        Assert.True(ids.Distinct().Count() == ids.Count, $"A sentence has two wordings. {story}");
+    }
+
+    private static HashSet<(string Id, string Word)> ListWords(string text) =>
+        [.. SentencePattern().Matches(text).SelectMany(it => it.Value.Split(' ').Select(word => (IdOf(it), word)))];
+
+    private EditReview Review(string text, IEnumerable<ListedChange> chosen, IEnumerable<ListedChange> keepingBoth)
     {
         var versions = _versions.Select(
             (it, index) => new VersionWithText(new(index + 1, Hash: "", At: default, Person: null, Example.Kbt), it)
         );
-        EditToReview edit = new(Section: 1, _versions.Count, text) { ChosenKeys = chosen };
-        return new EditReviewer(Example.Begun.Response, [.. versions])
-            .Review(Example.Editor(Example.Varres), edit)
-            .Value!;
+        EditToReview edit = new(Section: 1, _versions.Count, text)
+        {
+            ChosenKeys = [.. chosen.Select(it => it.Key)],
+            KeysKeepingBoth = [.. keepingBoth.Select(it => it.Key)],
+        };
+        return new EditReviewer([.. versions]).Review(edit).Value!;
     }
 
     /// <summary>The lead takes most of the suggestions that the text gives.</summary>
@@ -93,8 +123,10 @@ internal sealed partial class RoundOfCopies(int seed, Func<string, Task<string>>
     {
         var wanted = FindSentence(id, edited);
         var passages = unticked.SelectMany(it => it.Passages);
-        return FindSentence(id, result) == wanted
-            || passages.Any(it => FindSentence(id, it.After) == wanted && FindSentence(id, it.Before) != wanted);
+        return IsAsWanted(result) || passages.Any(it => IsAsWanted(it.After) && !IsAsWanted(it.Before));
+
+        bool IsAsWanted(string text) =>
+            wanted is null ? FindSentence(id, text) is null : text.Contains(wanted, StringComparison.Ordinal);
     }
 
     private static string? FindSentence(string id, string text) =>
@@ -124,8 +156,8 @@ internal sealed partial class RoundOfCopies(int seed, Func<string, Task<string>>
         var paragraphs = text.TrimEnd().Split("\n\n").ToList();
         var index = _random.Next(paragraphs.Count);
         var paragraph = paragraphs[index];
-        var isProse = paragraph.StartsWith("Sak", StringComparison.Ordinal);
-        switch (_random.Next(9))
+        var isProse = paragraph.StartsWith("Vi ", StringComparison.Ordinal);
+        switch (_random.Next(12))
         {
             case 0:
                 return text.Insert(end, $" {CreateSentence()}");
@@ -147,6 +179,8 @@ internal sealed partial class RoundOfCopies(int seed, Func<string, Task<string>>
             case 5 when paragraph.StartsWith('1'):
                 paragraphs[index] += $"\n{paragraph.Split('\n').Length + 1}. {CreateSentence()}";
                 break;
+            case 6 or 7 or 8 when ListNewerSentences() is [_, ..] newer:
+                return AddLookalike(text, newer[_random.Next(newer.Count)], otherPlace: end);
             default:
                 var words = sentence.Value.Split(' ');
                 words[_random.Next(1, words.Length - 1)] = CreateWord();
@@ -156,9 +190,33 @@ internal sealed partial class RoundOfCopies(int seed, Func<string, Task<string>>
         return string.Join("\n\n", paragraphs);
     }
 
+    private List<Match> ListNewerSentences() =>
+        [.. SentencePattern().Matches(Today).Where(it => FindSentence(IdOf(it), _versions[0]) is null)];
+
+    /// <summary>Mostly where the newer sentence stands today, and as the same kind of item or paragraph.</summary>
+    private string AddLookalike(string text, Match newer, int otherPlace)
+    {
+        var words = newer.Value.Split(' ')[..^1];
+        var lookalike = CreateSentence(
+            words[..Math.Max(MinSharedWords, words.Length - _random.Next(3))],
+            newWords: _random.Next(3)
+        );
+        var previous = SentencePattern().Matches(Today).LastOrDefault(it => it.Index < newer.Index);
+        var inCopy = SentencePattern()
+            .Matches(text)
+            .FirstOrDefault(it => previous is not null && IdOf(it) == IdOf(previous));
+        if (inCopy is null || _random.Next(4) == 0)
+        {
+            return text.Insert(otherPlace, $" {lookalike}");
+        }
+
+        var gap = Today[(previous!.Index + previous.Length)..newer.Index];
+        return text.Insert(inCopy.Index + inCopy.Length, gap + lookalike);
+    }
+
     /// <summary>Two lists would join if the last paragraph between them went.</summary>
     private static bool IsBetweenProse(List<string> paragraphs, int index) =>
-        paragraphs.ElementAtOrDefault(index + 1)?.StartsWith("Sak", StringComparison.Ordinal) == true;
+        paragraphs.ElementAtOrDefault(index + 1)?.StartsWith("Vi ", StringComparison.Ordinal) == true;
 
     private string CreateChapter(string firstMarker)
     {
@@ -177,17 +235,19 @@ internal sealed partial class RoundOfCopies(int seed, Func<string, Task<string>>
     private string CreateParagraph() =>
         string.Join(' ', Enumerable.Range(0, _random.Next(1, 4)).Select(_ => CreateSentence()));
 
-    private string CreateSentence()
+    private string CreateSentence() => CreateSentence(["Vi"], newWords: _random.Next(5, 9));
+
+    private string CreateSentence(string[] beginning, int newWords)
     {
         var id = string.Concat($"{_nextId++}".Select(it => (char)(it - '0' + 'a')));
-        var words = Enumerable.Range(0, _random.Next(5, 9)).Select(_ => CreateWord());
-        return $"Sak{id} og {string.Join(' ', words)}.";
+        var words = Enumerable.Range(0, newWords).Select(_ => CreateWord());
+        return $"{string.Join(' ', beginning.Concat(words))} sak{id}.";
     }
 
     private string CreateWord() => string.Concat(_random.GetItems(syllables, 4));
 
     private static string Normalise(string text) => NormalisedText.Normalise(text).Text!.Text;
 
-    [GeneratedRegex(@"Sak(?<id>[a-j]+) [^.]+\.")]
+    [GeneratedRegex(@"Vi [^.]*sak(?<id>[a-j]+)\.")]
     private static partial Regex SentencePattern();
 }

@@ -81,7 +81,15 @@ public class ReviewingAnEdit
     [Theory]
     [InlineData(Ten, Seven, "Egenandelen bør helst være 10 prosent.", ChangeDoubt.BuildsOnEarlierWording)]
     [InlineData(Ten, Seven, "Egenandelen bør helst være 7 prosent.", ChangeDoubt.None)]
-    [InlineData(Ten, Seven, "Egenandelen bør være 12 prosent.", ChangeDoubt.None)]
+    [InlineData(Ten, Seven, "Egenandelen bør være 12 prosent.", ChangeDoubt.ResemblesNewerWords)]
+    [InlineData(Ten, Seven, "Egenandelen må være 7 prosent.", ChangeDoubt.None)]
+    [InlineData(
+        "Det må ikke vare lenge.",
+        "Det må vare evig.",
+        "Det må ikke vare evig.",
+        ChangeDoubt.BuildsOnEarlierWording
+    )]
+    [InlineData("- Buss", "- Buss\n- Transprot", "- Buss\n- Transport", ChangeDoubt.ResemblesNewerWords)]
     [InlineData(Ten, Seven, Ten, ChangeDoubt.RestoresEarlierWording)]
     [InlineData($"{Ten}§{Raffle}", Raffle, $"{Ten}§{Raffle}", ChangeDoubt.RestoresRemovedText)]
     [InlineData(Raffle, $"{Raffle} {Reasons}", Raffle, ChangeDoubt.RemovesAddition)]
@@ -104,6 +112,62 @@ public class ReviewingAnEdit
     )]
     public void a_change_names_its_doubt(string first, string today, string pasted, ChangeDoubt doubt) =>
         Assert.Equal(doubt, Assert.Single(Review([first, today], pasted).Changes).Doubt);
+
+    [Theory]
+    [InlineData("- Buss", "\n- Egne tilbud til pårørende", "\n- Egne tilbud til unge")]
+    [InlineData("- Buss", "\n- Mer penger til pårørendearbeid", "\n- Mer penger til kurs og opplæring")]
+    [InlineData("- Buss", "\n- Egne tilbud til eldre. De står alene.", "\n- Egne tilbud til unge.")]
+    [InlineData("- Buss", "\n- Egne tilbud til eldre", "\n- Egne tilbud til unge\n- Egne tilbud til menn")]
+    [InlineData(Raffle, " Fylket bør dekke reiser.", " Fylket bør dekke kurs.")]
+    [InlineData(Raffle, "§Vi ber om at pårørende blir hørt.", "§Vi ber om at loven blir evaluert.")]
+    [InlineData(Table, "\n| Kurs i Oslo | 650 |", "\n| Kurs i Bodø | 650 |")]
+    public void a_new_sentence_like_a_newer_one_replaces_or_joins_it_only_on_request(
+        string first,
+        string newer,
+        string own
+    )
+    {
+        string[] versions = [first, first + newer];
+
+        var review = Review(versions, first + own);
+
+        Assert.True(review.MustBeShown);
+        Assert.Equal(ChangeDoubt.ResemblesNewerWords, Assert.Single(review.Changes).Doubt);
+        Assert.Equal(Text(first + newer), review.Result);
+        Assert.Equal(Text(first + own), Review(versions, first + own, review.Changes).Result);
+        Assert.Equal(Text(first + newer + own), Review(versions, first + own, keepingBoth: review.Changes).Result);
+    }
+
+    [Theory]
+    [InlineData("1. Buss\n2. Kurs for unge", "1. Buss\n2. Kurs for eldre og syke\n3. Kurs for unge")]
+    [InlineData("1. Kurs for eldre og unge\n2. Buss", "1. Buss\n2. Kurs for eldre og syke\n3. Kurs for eldre og unge")]
+    public void both_items_can_be_kept_also_if_the_newer_one_was_reworded(string pasted, string expected)
+    {
+        string[] versions = ["1. Buss", "1. Buss\n2. Kurs for eldre", "1. Buss\n2. Kurs for eldre og syke"];
+        var changes = Review(versions, pasted).Changes.ToLookup(it => it.Doubt == ChangeDoubt.None);
+
+        var review = Review(versions, pasted, changes[true], keepingBoth: changes[false]);
+
+        Assert.Equal(Text(expected), review.Result);
+    }
+
+    [Fact]
+    public void a_changed_heading_is_not_listed_under_the_previous_chapter()
+    {
+        var review = Review([$"## Først§{Ten}§## Tilskudd§{Raffle}"], $"## Først§{Seven}§## Penger§{Raffle}");
+
+        Assert.Equal(["## Først", null], review.Changes.Select(it => it.Heading));
+    }
+
+    [Fact]
+    public void a_first_draft_is_saved_without_a_list()
+    {
+        EditReviewer reviewer = new([new(CreateVersion(1, "").Version, Text: "")]);
+
+        var review = reviewer.Review(new(Section: 1, BasedOn: 1, Text($"{Ten}§{Raffle}§{Reasons}§{Thanks}")));
+
+        Assert.False(review.Value!.MustBeShown);
+    }
 
     [Theory]
     [InlineData("## Tilskudd", "## Økonomi", "## Tilskuddene")]
@@ -143,21 +207,21 @@ public class ReviewingAnEdit
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public void a_sole_writer_sees_the_list_only_after_an_erasure(bool isErased)
+    public void a_sole_writer_sees_her_reversal_and_after_an_erasure_every_change(bool isErased)
     {
         List<VersionWithText> versions = [CreateVersion(1, isErased ? "" : Ten, isErased), CreateVersion(2, Seven)];
 
-        var review = new EditReviewer(Begun.Response, versions).Review(Editor(Kbt), new(Section: 1, BasedOn: 2, Ten));
+        var review = new EditReviewer(versions).Review(new(Section: 1, BasedOn: 2, Ten));
 
-        Assert.Equal(isErased, review.Value!.MustBeShown);
+        Assert.True(review.Value!.MustBeShown);
         Assert.Equal(isErased, review.Value.Changes.All(it => it.Doubt == ChangeDoubt.ErasedHistory));
     }
 
     [Fact]
-    public async Task random_old_and_fresh_copies_change_no_sentence_that_was_not_edited()
+    public async Task random_old_and_fresh_copies_undo_nothing_without_a_tick()
     {
         var seeds = Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(8, 400, 2400));
-        var rounds = seeds.Select(it => new RoundOfCopies(it, CopyFromEditor)).ToList();
+        var rounds = seeds.Select(it => new RoundOfCopies(it, CopyFromEditor) { HasSoleWriter = it % 2 == 0 }).ToList();
 
         foreach (var round in rounds)
         {
@@ -165,18 +229,25 @@ public class ReviewingAnEdit
         }
 
         Assert.NotEqual(0, rounds.Sum(it => it.UntickedChanges));
+        Assert.NotEqual(0, rounds.Sum(it => it.Questions));
 
         static Task<string> CopyFromEditor(string text) => Task.FromResult(EditedTexts.RenderEditableHtml(text));
     }
 
-    private static EditReview Review(string[] texts, string pasted, IEnumerable<ListedChange>? ticked = null)
+    private static EditReview Review(
+        string[] texts,
+        string pasted,
+        IEnumerable<ListedChange>? ticked = null,
+        IEnumerable<ListedChange>? keepingBoth = null
+    )
     {
-        EditReviewer reviewer = new(Begun.Response, [.. texts.Select((it, index) => CreateVersion(index + 1, it))]);
+        EditReviewer reviewer = new([.. texts.Select((it, index) => CreateVersion(index + 1, it))]);
         EditToReview edit = new(Section: 1, texts.Length, Text(pasted))
         {
             ChosenKeys = [.. (ticked ?? []).Select(it => it.Key)],
+            KeysKeepingBoth = [.. (keepingBoth ?? []).Select(it => it.Key)],
         };
-        return reviewer.Review(Editor(Varres), edit).Value!;
+        return reviewer.Review(edit).Value!;
     }
 
     private static VersionWithText CreateVersion(int number, string text, bool isErased = false) =>

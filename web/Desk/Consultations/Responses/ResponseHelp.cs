@@ -55,6 +55,10 @@ internal static class ResponseHelp
                     $"Senteret som leier, godtek eller avviser kvart forslag under avsnittet det gjeld, eller vel **{words.CorrectParagraph}** ved eit avsnitt. Trykk på eit namn for å svare på eit nei.",
                     $"The lead can accept or reject each suggestion below its paragraph, or choose **{words.CorrectParagraph}** beside a paragraph. Select a name to reply to a centre that has declined."],
                 words[
+                    $"Limer du inn hele teksten på nytt, blir ingenting nyere strøket uten at du velger det. Ligner to setninger på hverandre, velger du **{words.ReplaceNewerSentence}** eller **{words.KeepBothSentences}**.",
+                    $"Limer du inn heile teksten på nytt, blir ingenting nyare stroke utan at du vel det. Liknar to setningar på kvarandre, vel du **{words.ReplaceNewerSentence}** eller **{words.KeepBothSentences}**.",
+                    $"If you paste the whole text again, newer wording is only removed if you say so. Where two sentences are alike, choose **{words.ReplaceNewerSentence}** or **{words.KeepBothSentences}**."],
+                words[
                     "Alle som har svart, ser endringen og svarer på nytt. Et ja som ikke blir gitt igjen, kommer "
                     + "ikke med.",
                     "Alle som har svara, ser endringa og svarer på nytt. Eit ja som ikkje blir gitt igjen, kjem "

@@ -12,6 +12,7 @@ using NetworkBackend.Web.Desk.Agendas;
 using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -46,6 +47,10 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
 
     /// <summary>A link to what the organisation has just accepted; null for none.</summary>
     public (string Address, string Label)? LinkToAcceptedItem { get; init; }
+
+    /// <inheritdoc cref="UnsavedTextSubjects.Load"/>
+    public ImmutableDictionary<string, string> SubjectsOfUnsavedTexts { get; init; } =
+        ImmutableDictionary<string, string>.Empty;
 
     /// <summary>The caller's e-mail preferences.</summary>
     public MailChoice? MailPreferences { get; init; }
@@ -155,6 +160,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
                 Today = await today,
                 MergedCalls = mergedCalls,
                 MailPreferences = mail,
+                SubjectsOfUnsavedTexts = await UnsavedTextSubjects.Load(request, grains, cancellation),
                 NextSignIn = await NextSignInOptions.Load(request, grains, cancellation),
                 UnreadConsentAnswers = await LoadConsentAnswers(request, shownTasks, cancellation),
                 OfferingsToConfirm = await LoadOfferingsToConfirm(request, shownTasks, cancellation),

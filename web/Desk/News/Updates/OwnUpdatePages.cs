@@ -4,6 +4,7 @@ using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Sources;
+using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Updates;
@@ -28,6 +29,10 @@ public sealed record UpdateListModel(
 
     /// <summary>True if the list has both withdrawn updates and deleted drafts.</summary>
     public bool ListsWithdrawnAndDeleted { get; init; }
+
+    /// <inheritdoc cref="UnsavedTextSubjects.Load"/>
+    public ImmutableDictionary<string, string> SubjectsOfUnsavedTexts { get; init; } =
+        ImmutableDictionary<string, string>.Empty;
 
     /// <summary>The first picture of each update that has one.</summary>
     public ImmutableArray<ShownPicture> Thumbnails { get; init; } = [];
@@ -89,6 +94,7 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
         var model = list with
         {
             PublicPictures = [.. pictures.Where((_, index) => audiences[index] == PictureAudience.Everybody)],
+            SubjectsOfUnsavedTexts = await UnsavedTextSubjects.Load(request, grains, cancellation),
             Thumbnails = await grains.PictureQueries.Find(pictures, cancellation),
         };
         return await renderer.RenderDeskPage<OwnUpdatesPage>(request.Context, model);

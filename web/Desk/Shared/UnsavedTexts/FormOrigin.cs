@@ -1,10 +1,13 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http;
+using NetworkBackend.Html.Footnotes;
 using NetworkBackend.UnsavedTexts;
+using NetworkBackend.Web.Desk.Comparisons;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Materials;
+using NetworkBackend.Web.Desk.Pasting;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.Versions;
 
@@ -45,6 +48,7 @@ internal sealed partial record FormOrigin(
 
     private const char Between = '|';
     private const int MaxLength = 60_000;
+    private const int MaxOpeningLength = 400;
 
     /// <summary>The origin in a submitted form; null if it has none, or not one of ours.</summary>
     public static FormOrigin? FromRequest(DeskRequest request) =>
@@ -102,17 +106,11 @@ internal sealed partial record FormOrigin(
             .Where(it => it.First.IsTextField)
             .Select(it => it.Second)
             .ToArray();
-        string[] named =
-        [
-            .. texts.Where((it, index) => index == 0 || IsChanged(it)).Select(it => string.Join(' ', it.Values).Trim()),
-        ];
+        string[] named = [.. texts.Where((it, index) => index == 0 || IsChanged(it)).Select(ReadOpening)];
         var text = named.FirstOrDefault(it => it.Any(char.IsLetter))
             ?? named.FirstOrDefault(it => it.Length > 0)
             ?? "…";
-        var line = string.Join(
-            ' ',
-            text[..Math.Min(text.Length, 400)].Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
-        );
+        var line = string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
         return line.Length <= 80 ? line : $"{line[..(char.IsHighSurrogate(line[78]) ? 78 : 79)]}…";
     }
 
@@ -155,6 +153,16 @@ internal sealed partial record FormOrigin(
     /// <summary>True if somebody changed the field.</summary>
     public static bool IsChanged(TypedField typedField) =>
         !IsBaseVersionField(typedField.Name) && typedField.Before != Digests.HashInputValues(typedField.Values);
+
+    /// <summary>An editor's text is shown without the marks of Markdown.</summary>
+    private static string ReadOpening(TypedField field)
+    {
+        var text = string.Join(' ', field.Values).Trim();
+        var opening = string.Concat(text.EnumerateRunes().Take(MaxOpeningLength));
+        return EditedTexts.IsEditorField(field.Name)
+            ? ReadableText.Of(FootnoteSyntax.RemoveFrom(opening)).Words
+            : opening;
+    }
 
     private static IEnumerable<string> ReadValues(IFormCollection form, string name) =>
         form[name]

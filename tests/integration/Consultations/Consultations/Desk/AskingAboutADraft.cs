@@ -122,6 +122,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await Reload();
         await _party.Follow("Endre hele teksten");
         await _party.Press("Send forslagene", ("tekst-del", "Ring 912 34 567. Skriv til ola@example.org."));
+        await _party.TickAllChanges("Send forslagene");
         await Reload();
         await _lead.Press("Godta");
         await _lead.Press(Confirm);
@@ -140,6 +141,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await Reload();
         await _lead.Follow("Endre hele teksten");
         await _lead.Press("Lagre", ("tekst-del", "Noe helt annet."));
+        await _lead.TickAllChanges("Lagre endringene");
 
         await _party.Press("Gi svar", ("svar", "Dissent"), ("ord", "For kort."));
 
@@ -210,6 +212,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await _lead.Press("Slett dette for godt", ("hva", $"ord:{_partyId}"));
         await _lead.Follow("Endre hele teksten");
         await _lead.Press("Lagre", ("tekst-del", Draft));
+        await _lead.TickAllChanges("Lagre endringene");
 
         Assert.Contains($"{_partyId}: har ikke svart", _lead.Text, StringComparison.OrdinalIgnoreCase);
     }
@@ -244,6 +247,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
 
         await _lead.Follow("Endre hele teksten");
         await _lead.Press("Lagre", ("tekst-del", "Noe helt annet."));
+        await _lead.TickAllChanges("Lagre endringene");
         await Reload();
 
         _party.Shows(Warning);

@@ -147,22 +147,16 @@ public sealed class ChangingOneParagraph(RunningGateway gateway)
         Assert.Equal(Replace(Replace(Draft, "10", "7"), "haster", "brenner"), await draft.ReadText());
     }
 
-    [Theory, InlineData($"{Figure} Svar oss."), InlineData(Draft)]
-    public async Task a_correction_from_an_older_copy_shows_the_words_that_it_undoes_before_it_is_saved(string pasted)
+    [Fact]
+    public async Task a_correction_of_newer_words_is_saved_without_a_question()
     {
         using var draft = await SharedDraft.Begin(gateway, Draft);
-        var agreed = Replace(Draft, "10", "15");
-        await draft.Suggest(draft.West, agreed);
-        await draft.OpenAs(draft.Lead);
-        await draft.Lead.Press("Godta");
+        await draft.Rewrite(Replace(Draft, "10", "15"));
         await draft.OpenParagraph(draft.Lead, 2);
 
-        await draft.Lead.Press("Lagre", (Field, pasted));
+        await draft.Lead.Press("Lagre", (Field, Figure));
 
-        Assert.Equal(agreed, await draft.ReadText());
-        Assert.Contains("15", draft.Lead.Page.QuerySelectorAll("#endre-avsnitt del").Select(it => it.TextContent));
-        await draft.Lead.Press("Lagre");
-        Assert.Contains(Figure, await draft.ReadText(), StringComparison.Ordinal);
+        Assert.Equal(Draft, await draft.ReadText());
     }
 
     [Fact]

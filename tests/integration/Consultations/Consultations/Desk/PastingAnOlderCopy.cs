@@ -48,7 +48,7 @@ public sealed class PastingAnOlderCopy(RunningGateway gateway)
     {
         using var draft = await PasteAsLead();
 
-        await draft.Lead.TickAllChanges(Save);
+        await draft.Lead.Press(Save, ("endring", draft.Lead.Ticks().Select(it => it.Value).ToArray()));
 
         Assert.Equal(OldCopy, await draft.ReadText());
     }
@@ -75,7 +75,7 @@ public sealed class PastingAnOlderCopy(RunningGateway gateway)
         await draft.Rewrite($"{Agreed} Det haster.");
         draft.Lead.Page = list;
 
-        await draft.Lead.TickAllChanges(Save);
+        await draft.Lead.Press(Save, ("endring", draft.Lead.Ticks().Select(it => it.Value).ToArray()));
 
         draft.Lead.Shows("Teksten ble endret mens du leste");
         Assert.Equal($"{Agreed} Det haster.", await draft.ReadText());
@@ -101,16 +101,50 @@ public sealed class PastingAnOlderCopy(RunningGateway gateway)
         Assert.Empty(await ReadOpenReplacements(draft));
     }
 
-    [Fact]
-    public async Task a_sole_writer_takes_her_own_change_back_without_a_list()
+    [Theory, InlineData(Save, Wanted), InlineData("Lagre alt slik jeg skrev det", OldCopy)]
+    public async Task a_sole_writer_keeps_her_newer_figure_unless_she_takes_all_changes(string button, string expected)
     {
         using var draft = await SharedDraft.Begin(gateway, First);
         await draft.Rewrite(Agreed);
         await draft.OpenAs(draft.Lead, "/del/1");
-
         await draft.Lead.Press("Lagre", ("tekst-del", OldCopy));
 
-        Assert.Equal(OldCopy, await draft.ReadText());
+        await draft.Lead.Press(button);
+
+        Assert.Equal(expected, await draft.ReadText());
+    }
+
+    [Theory]
+    [InlineData("erstatt", "- Buss\n- Egne tilbud til unge")]
+    [InlineData("begge", "- Buss\n- Egne tilbud til pårørende\n- Egne tilbud til unge")]
+    [InlineData("utelat", "- Buss\n- Egne tilbud til pårørende")]
+    public async Task the_lead_is_asked_about_a_point_that_resembles_an_accepted_one(string answer, string expected)
+    {
+        using var draft = await SharedDraft.Begin(gateway, "- Buss");
+        await draft.Suggest(draft.West, "- Buss\n- Egne tilbud til pårørende");
+        await draft.OpenAs(draft.Lead);
+        await draft.Lead.Press("Godta");
+        await draft.OpenAs(draft.Lead, "/del/1");
+        await draft.Lead.Press("Lagre", ("tekst-del", "- Buss\n- Egne tilbud til unge"));
+        var options = draft.Lead.Page.QuerySelectorAll<IHtmlInputElement>(".review [type=radio]").ToList();
+        Assert.DoesNotContain(options, it => it.IsChecked);
+
+        await draft.Lead.Press(Save, (options[0].Name!, answer));
+
+        Assert.Equal(expected, await draft.ReadText());
+    }
+
+    [Fact]
+    public async Task an_unsaved_joint_text_is_listed_with_its_consultation_and_without_marks()
+    {
+        using var draft = await BeginWithAgreedFigure();
+        await draft.OpenAs(draft.Lead, "/del/1");
+        await draft.Lead.Press("Lagre", ("tekst-del", "## Innledning\n\nVi **takker** for alt."));
+
+        await draft.Lead.Open($"/desk/{draft.Lead.CurrentOrganisation}/saker");
+
+        Assert.Equal("Innledning Vi takker for alt.", draft.Lead.Page.QuerySelector(".tasks .title")!.TextContent);
+        Assert.EndsWith(": Ny lov", draft.Lead.Page.QuerySelector(".tasks .by")!.TextContent, StringComparison.Ordinal);
     }
 
     private async Task<SharedDraft> BeginWithAgreedFigure()

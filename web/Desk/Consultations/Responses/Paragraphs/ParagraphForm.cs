@@ -4,7 +4,6 @@ using NetworkBackend.Shared.Texts;
 using NetworkBackend.Shared.Texts.Merging;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Responses.Outlines;
-using NetworkBackend.Web.Desk.Responses.Sections;
 using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.Responses.Paragraphs;
@@ -19,13 +18,10 @@ internal enum WordingCollision
 
     /// <summary>She has corrected the paragraph herself since then.</summary>
     WithOwnCorrection,
-
-    /// <summary>The wording may come from an older copy, and so undo an earlier change.</summary>
-    WithEarlierChange,
 }
 
 /// <summary>A section with the new wording of one paragraph.</summary>
-/// <param name="ChangeToShow">In a collision: what has been done to the paragraph, or what would be undone.</param>
+/// <param name="ChangeToShow">In a collision: what has been done to the paragraph.</param>
 internal sealed record MergedWording(
     string Text,
     WordingCollision Collision = WordingCollision.None,
@@ -64,9 +60,6 @@ public sealed record ParagraphForm(
     /// </summary>
     internal string? TextWithOwnCorrection { get; private init; }
 
-    /// <summary>True if the correction that was sent has a change that the list of a whole text would doubt.</summary>
-    internal bool MayBeFromOlderCopy { get; private init; }
-
     internal EditedParagraph Paragraph => field ??= new(Read, Key.Offset);
 
     /// <summary>The indexes of the page's parts that the card replaces. If it replaces none, where it stands.</summary>
@@ -88,29 +81,6 @@ public sealed record ParagraphForm(
 
     public static bool IsFormKey(string key) => key.Contains($"#{AutosavePrefix}", StringComparison.Ordinal);
 
-    /// <summary>Null if the version that it needs is erased, or the paragraph is gone before anything is typed.</summary>
-    internal static async Task<ParagraphForm?> Load(
-        DeskRequest request,
-        IConsultationGrain grain,
-        PageFocus focus,
-        IEnumerable<DiscussedSection> sections,
-        CancellationToken cancellation
-    )
-    {
-        var form = await LoadVersions(request, grain, focus, sections, cancellation);
-        var hasSentCorrection =
-            request.SubmittedFields.ContainsKey(TextField) && request.PressedButton != SectionButtons.Suggest;
-        if (form is null || !hasSentCorrection)
-        {
-            return form;
-        }
-
-        var merged = form.Merge(ReadWording(request));
-        EditToReview edit = new(form.Key.Section, form.Current.Section.Version, merged.Text);
-        var review = await grain.ReviewEdit(request.By, edit, cancellation);
-        return form with { MayBeFromOlderCopy = review.Succeeded && HasDoubtfulWords(review.Value) };
-    }
-
     internal static string ReadWording(DeskRequest request) => request.ReadText(TextField).NormalizeLeniently();
 
     /// <summary>Merges a wording with what others have changed since. Where they collide, the wording wins.</summary>
@@ -118,28 +88,19 @@ public sealed record ParagraphForm(
     {
         var edited = Paragraph.ApplyWording(wording);
         var merged = MergeWithCurrent(TextWithOwnCorrection ?? Read.Text, edited);
-        if (merged.Collides || merged.Text == Current.Text)
+        if (merged.Collides || merged.Text == Current.Text || TextWithOwnCorrection is null)
         {
             return merged;
         }
 
         // Her correction may also come from another tab, so she sees it before it is replaced.
-        if (TextWithOwnCorrection is not null)
-        {
-            var corrected = Paragraph.FindReplacementIn(TextWithOwnCorrection)!;
-            PassageChange saved = new(Paragraph.From, Paragraph.Original, corrected);
-            return new(merged.Text, WordingCollision.WithOwnCorrection, saved);
-        }
-
-        PassageChange intended = new(Paragraph.From, Paragraph.Wording, wording);
-        return MayBeFromOlderCopy ? new(merged.Text, WordingCollision.WithEarlierChange, intended) : merged;
+        var corrected = Paragraph.FindReplacementIn(TextWithOwnCorrection)!;
+        PassageChange saved = new(Paragraph.From, Paragraph.Original, corrected);
+        return new(merged.Text, WordingCollision.WithOwnCorrection, saved);
     }
 
-    /// <summary>Dividing a paragraph counts as a move, and undoes nobody's words.</summary>
-    private static bool HasDoubtfulWords(EditReview review) =>
-        review.MustBeShown && review.Changes.Any(it => it.Doubt is not (ChangeDoubt.None or ChangeDoubt.MovesText));
-
-    private static async Task<ParagraphForm?> LoadVersions(
+    /// <summary>Null if the version that it needs is erased, or the paragraph is gone before anything is typed.</summary>
+    internal static async Task<ParagraphForm?> Load(
         DeskRequest request,
         IConsultationGrain grain,
         PageFocus focus,

@@ -31,10 +31,6 @@ internal static class ParagraphWords
                 "Ikke lagret ennå. Du har allerede rettet dette avsnittet.",
                 "Ikkje lagra enno. Du har allereie retta dette avsnittet.",
                 "Not saved yet. You have already edited this paragraph."],
-            WordingCollision.WithEarlierChange => words[
-                "Ikke lagret ennå. Rettingen kan gjøre om noe som er endret før.",
-                "Ikkje lagra enno. Rettinga kan gjere om noko som er endra før.",
-                "Not saved yet. Your edit may undo an earlier change."],
             _ => words[
                 "Ikke lagret ennå. Noen endret det samme stedet mens du skrev.",
                 "Ikkje lagra enno. Nokon endra den same staden medan du skreiv.",
@@ -44,7 +40,6 @@ internal static class ParagraphWords
         public string CollisionLabel(WordingCollision collision) => collision switch
         {
             WordingCollision.WithOwnCorrection => words["Dette har du lagret:", "Dette har du lagra:", "Your saved edit:"],
-            WordingCollision.WithEarlierChange => words["Dette endrer du:", "Dette endrar du:", "Your edit:"],
             _ => words["Endret mens du skrev:", "Endra medan du skreiv:", "Changed while you were writing:"],
         };
 
@@ -54,10 +49,6 @@ internal static class ParagraphWords
                 "Lagrer du nå, erstatter teksten i feltet det du lagret før.",
                 "Lagrar du no, erstattar teksten i feltet det du lagra før.",
                 "If you save now, the text in the box will replace your saved edit."],
-            WordingCollision.WithEarlierChange => words[
-                "Limte du inn fra en eldre fil? Lagrer du nå, blir alle endringene med.",
-                "Limte du inn frå ei eldre fil? Lagrar du no, blir alle endringane med.",
-                "Did you paste from an older file? If you save now, all these changes will be made."],
             _ => words[
                 "Lagrer du nå, gjelder din ordlyd der dere har endret det samme.",
                 "Lagrar du no, gjeld din ordlyd der de har endra det same.",

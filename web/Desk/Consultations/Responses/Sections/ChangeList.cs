@@ -13,7 +13,11 @@ public sealed record ChangeListModel(
     EditReview Review,
     ImmutableHashSet<string> TickedKeys,
     IFormCollection CarriedFields
-);
+)
+{
+    /// <summary>What she has answered about similar sentences, by the keys of their changes.</summary>
+    public ImmutableDictionary<string, string> Answers { get; init; } = ImmutableDictionary<string, string>.Empty;
+}
 
 /// <summary>What becomes of a whole text that was sent.</summary>
 /// <param name="BasedOn">The version that the text is for.</param>
@@ -29,8 +33,15 @@ internal sealed class ChangeList(IGrainFactory grains, PageRenderer renderer) : 
     public const string ShownField = "viste-endringer";
     public const string VersionField = "sammenlignet";
     public const string TickAllButton = "kryss-alle";
+    public const string TakeAllButton = "ta-alle";
 
-    private static readonly string[] ownFields = [TickField, ShownField, VersionField, TickAllButton];
+    /// <summary>A question's field has the key of its change after this.</summary>
+    public const string QuestionPrefix = "ligner-";
+    public const string Replace = "erstatt";
+    public const string KeepBoth = "begge";
+    public const string LeaveOut = "utelat";
+
+    private static readonly string[] ownFields = [TickField, ShownField, VersionField, TickAllButton, TakeAllButton];
 
     /// <param name="basedOn">The version that the text was edited from, or has been merged with.</param>
     public async Task<Outcome<ChosenChanges>> Choose(
@@ -47,7 +58,11 @@ internal sealed class ChangeList(IGrainFactory grains, PageRenderer renderer) : 
             return new ChosenChanges(basedOn, text);
         }
 
-        EditToReview edit = new(model.SectionNumber, basedOn, text) { ChosenKeys = [.. ReadTicks(request)] };
+        EditToReview edit = new(model.SectionNumber, basedOn, text)
+        {
+            ChosenKeys = [.. ReadTicks(request), .. ReadKeysAnswered(request, Replace)],
+            KeysKeepingBoth = [.. ReadKeysAnswered(request, KeepBoth)],
+        };
         var reviewed = await grains.Consultation(model.Consultation.Id).ReviewEdit(request.By, edit, cancellation);
         return await reviewed.Then(it => Choose(request, model, it, text));
     }
@@ -72,7 +87,13 @@ internal sealed class ChangeList(IGrainFactory grains, PageRenderer renderer) : 
             return new(review.Version, text, list, IsOutdated: true);
         }
 
-        return review.Changes.IntersectBy(ReadTicks(request), it => it.Key).Any()
+        if (request.HasField(TakeAllButton))
+        {
+            return new(review.Version, text);
+        }
+
+        var answered = ReadAnswers(request).Where(it => it.Value is Replace or KeepBoth).Select(it => it.Key);
+        return review.Changes.IntersectBy(ReadTicks(request).Concat(answered), it => it.Key).Any()
             ? new(review.Version, review.Result)
             : new(review.Version, text, await RenderList(request.WithError(words.NoChangeIsTicked), model, review));
     }
@@ -84,12 +105,16 @@ internal sealed class ChangeList(IGrainFactory grains, PageRenderer renderer) : 
         var byDefault = review.Changes.Where(it =>
             request.HasField(TickAllButton) || (it.Doubt == ChangeDoubt.None && !shown.Contains(it.Key))
         );
+        var carried = ReadSentFields(request).Where(it => !ownFields.Contains(it.Key) && !IsQuestionField(it.Key));
         ChangeListModel list = new(
             model,
             review,
             [.. byDefault.Select(it => it.Key), .. ReadTicks(request)],
-            new FormCollection(ReadSentFields(request).ExceptBy(ownFields, it => it.Key).ToDictionary())
-        );
+            new FormCollection(carried.ToDictionary())
+        )
+        {
+            Answers = ReadAnswers(request),
+        };
         return await renderer.RenderDeskPage<ChangeListPage>(request.Context, list);
     }
 
@@ -98,4 +123,14 @@ internal sealed class ChangeList(IGrainFactory grains, PageRenderer renderer) : 
 
     private static IEnumerable<string> ReadTicks(DeskRequest request) =>
         request.SubmittedFields[TickField].OfType<string>();
+
+    private static ImmutableDictionary<string, string> ReadAnswers(DeskRequest request) =>
+        request
+            .SubmittedFields.Where(it => IsQuestionField(it.Key))
+            .ToImmutableDictionary(it => it.Key[QuestionPrefix.Length..], it => it.Value.ToString());
+
+    private static IEnumerable<string> ReadKeysAnswered(DeskRequest request, string answer) =>
+        ReadAnswers(request).Where(it => it.Value == answer).Select(it => it.Key);
+
+    private static bool IsQuestionField(string name) => name.StartsWith(QuestionPrefix, StringComparison.Ordinal);
 }

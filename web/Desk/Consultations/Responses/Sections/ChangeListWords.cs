@@ -19,6 +19,25 @@ internal static class ChangeListWords
             "Nothing has been saved yet."];
         public string SaveChosenChanges => words["Lagre endringene", "Lagre endringane", "Save changes"];
         public string TickAllChanges => words["Kryss av for alle", "Kryss av for alle", "Tick all"];
+        public string SaveAllChanges => words[
+            "Lagre alt slik jeg skrev det",
+            "Lagre alt slik eg skreiv det",
+            "Save everything as I wrote it"];
+        public string SuggestAllChanges => words[
+            "Foreslå alt slik jeg skrev det",
+            "Føreslå alt slik eg skreiv det",
+            "Suggest everything as I wrote it"];
+        public string TakingAllMeans => words[
+            "Da blir alle endringene med, også de som stryker eller erstatter noe nyere.",
+            "Då blir alle endringane med, også dei som stryk eller erstattar noko nyare.",
+            "This includes every change, even those that delete or replace newer wording."];
+        public string ReplaceOrKeepBothQuestion => words[
+            "Det du skrev, ligner på noe som er lagt til eller endret. Hva skal stå?",
+            "Det du skreiv, liknar på noko som er lagt til eller endra. Kva skal stå?",
+            "Your wording resembles something that was added or changed. Which should stay?"];
+        public string ReplaceNewerSentence => words["Erstatt", "Erstatt", "Replace"];
+        public string KeepBothSentences => words["Behold begge", "Behald begge", "Keep both"];
+        public string LeaveOutOwnSentence => words["Ikke ta med mitt", "Ikkje ta med mitt", "Leave mine out"];
         public string YourChangesLabel(int count) => words[
             $"Dine endringer ({count})",
             $"Dine endringar ({count})",
