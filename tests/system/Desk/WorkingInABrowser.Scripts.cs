@@ -61,6 +61,42 @@ public partial class WorkingInABrowser
     }
 
     [BrowserFact]
+    public async Task saving_waits_for_a_paste_and_saves_nothing_if_its_conversion_fails()
+    {
+        await using var context = await site.Browser.NewContextAsync(
+            new() { Locale = "nb-NO", Permissions = ["clipboard-read", "clipboard-write"] }
+        );
+        var page = await BeginUpdate(context);
+        var address = page.Url;
+        var status = page.Locator(".below [role=status]");
+        await page.GetByLabel("Tittel").First.FillAsync("Våre krav");
+        await Copy(page, "<h2>Krav</h2><ul><li>Tid</li><li>Ro</li></ul>", "Krav\nTid\nRo");
+
+        var failing = await PasteAndSave();
+        await failing.AbortAsync();
+        await Assertions.Expect(status).ToContainTextAsync("Ingenting er lagret");
+        Assert.Equal(address, page.Url);
+
+        var slow = await PasteAndSave();
+        await slow.ContinueAsync();
+        await page.GetByText("Utkastet er lagret.").WaitForAsync();
+        await Assertions.Expect(page.Locator("textarea[data-editor]")).ToHaveValueAsync("## Krav\n\n- Tid\n- Ro");
+
+        async Task<IRoute> PasteAndSave()
+        {
+            TaskCompletionSource<IRoute> conversion = new();
+            await page.RouteAsync("**/innliming", route => conversion.SetResult(route), new() { Times = 1 });
+            await page.EvaluateAsync("window.abortAfter = () => undefined"); // the test decides when it fails
+            await page.Locator(".written").ClickAsync();
+            await page.Keyboard.PressAsync("Control+A");
+            await page.Keyboard.PressAsync("Control+V");
+            await page.GetByRole(AriaRole.Button, new() { Name = "Lagre uten å publisere" }).ClickAsync();
+            await Assertions.Expect(status).ToContainTextAsync("Venter på det du limte inn");
+            return await conversion.Task;
+        }
+    }
+
+    [BrowserFact]
     public async Task failing_scripts_show_a_warning_and_the_plain_form_still_publishes()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });

@@ -63,9 +63,10 @@ function resetEmptyBlock(text) {
  * @param {HTMLElement} into
  * @param {string} as `html` for a text as it looks.
  * @param {HTMLTextAreaElement} editor The field with the Markdown that the page was opened with.
- * @returns {Promise<'cleaned' | 'plain' | 'other'>} `plain` if a text had to stay as it was first inserted.
+ * @param {() => unknown} isAwaited Whether the form waits for this paste. The tap on its button has then moved the focus.
+ * @returns {Promise<'cleaned' | 'plain' | 'note' | 'other'>} `plain` if a text had to stay as it was first inserted; `note` for one in a footnote.
  */
-async function paste(event, into, as, editor) {
+async function paste(event, into, as, editor, isAwaited) {
   const [html, copied] = ['text/html', 'text/plain'].map((it) => event.clipboardData?.getData(it) ?? '');
   const address = addressIn(copied);
   if (as && address && !selected().isCollapsed) {
@@ -77,7 +78,7 @@ async function paste(event, into, as, editor) {
     // Paragraphs would split the note, and browsers put formatted words beside it.
     event.preventDefault();
     run('insertText', plain.replace(/\s+/g, ' '));
-    return address ? 'other' : 'plain';
+    return address ? 'other' : 'note';
   }
   const needsServer = html || (as ? plain.includes('\n') : /\n *\d+\)\s/.test(plain)); // Markdown shows "2)" as "2."
   if (address || !needsServer) return 'other';
@@ -97,12 +98,15 @@ async function paste(event, into, as, editor) {
   const start = field ? field.selectionStart : lengthBefore(into);
   run('insertText', plain);
   const before = state();
+  const end = field ? field.selectionEnd : lengthBefore(into);
   const fields = { som: as, erstatter: isWhole ? editor.defaultValue : '' };
   const clean = await convert(editor, html ? { ...fields, html: withoutFiles(html) } : { ...fields, tekst: plain, limt: 'ja' });
-  // Everything up to the cursor is replaced, so the plain text stays if somebody has typed or tapped meanwhile.
-  if (!clean || state().some((it, index) => it !== before[index])) return plain ? 'plain' : 'other';
-  if (field) field.setSelectionRange(start, field.selectionEnd);
-  else if (plain) selected().setBaseAndExtent(...placeOf(into, start), ...placeOf(into, lengthBefore(into), true));
+  // The plain text stays if somebody has typed or tapped meanwhile, because replacing it would move their cursor.
+  const isUntouched = isAwaited() ? state()[1] === before[1] : state().every((it, index) => it === before[index]);
+  if (!clean || !isUntouched) return plain ? 'plain' : 'other';
+  into.focus();
+  if (field) field.setSelectionRange(start, end);
+  else if (plain) selected().setBaseAndExtent(...placeOf(into, start), ...placeOf(into, end, true));
   const [left, right] = [/^\s/, /\s$/].map((it) => (it.test(plain) ? (as ? '&nbsp;' : ' ') : ''));
   const spaced = clean.replace(/^(<[^>]+>)*/, `$&${left}`).replace(/(<\/\w+>)*$/, `${right}$&`);
   if (as) insert(spaced.replace(/^<p[^>]*>((?:(?!<\/p>)[^])*)<\/p>$/, '$1')); // a part of a sentence stays in its paragraph
@@ -155,7 +159,7 @@ function addressIn(text) {
  */
 function edit(field) {
   const phrases = (field.dataset.editor ?? '').split('|');
-  const [bold, italic, heading, list, link, marks, looks, where, tools, on, off, failed, noPictures, noFiles, notCleaned] = phrases;
+  const [bold, italic, heading, list, link, marks, looks, where, tools, on, off, failed, noPictures, noFiles, notCleaned, waits, notSaved] = phrases;
   const label = /** @type {HTMLLabelElement} */ (field.closest('label'));
   const text = /** @type {HTMLElement} */ (label.nextElementSibling);
   const bar = make('div', { className: 'toolbar' }, { role: 'toolbar', 'aria-label': tools });
@@ -164,6 +168,14 @@ function edit(field) {
   /** @type {string[]} */
   let was = [];
   let isComposing = false;
+  let unfinishedPastes = 0;
+  /** What a paste has lost. It stops the form once, because the message may be out of view. */
+  let loss = '';
+  /**
+   * The button that was pressed while a paste was being converted.
+   * @type {HTMLElement | null}
+   */
+  let pressed = null;
 
   const begin = () => {
     was = [...text.children].map((it) => it.outerHTML);
@@ -209,15 +221,39 @@ function edit(field) {
    */
   const pasteAndReport = async (event, into) => {
     const html = withoutFiles(event.clipboardData?.getData('text/html') ?? '');
-    const result = await paste(event, into, into === text ? 'html' : '', field);
+    const hasSeveralLines = event.clipboardData?.getData('text/plain').trim().includes('\n');
+    const result = await paste(event, into, into === text ? 'html' : '', field, () => pressed);
+    const isPlain = result === 'plain' || result === 'note';
+    if (result === 'cleaned' && hasSeveralLines) loss = '';
+    if (result === 'plain' && (pressed || (html && hasSeveralLines))) loss = notCleaned;
     if (!html) return;
     const notes = [];
-    if (result === 'plain') say(notCleaned, 'done'); // at once, because the server may not answer
-    if (result === 'plain') notes.push(await convert(field, { html, som: 'merknader', uformatert: 'ja' }), notCleaned);
+    if (isPlain) say(notCleaned, 'done'); // at once, because the server may not answer
+    if (isPlain) notes.push(await convert(field, { html, som: 'merknader', uformatert: 'ja' }), notCleaned);
     if (result === 'cleaned') notes.push(await convert(field, { html, som: 'merknader' }));
     if (/<img\b/i.test(html)) notes.push((await convert(field, { html, som: 'bilder' })) ?? noPictures);
     const message = notes.filter(Boolean).join(' ');
     if (message) say(message, 'done');
+    if (message && pressed) loss = message;
+  };
+  /** @param {string} words */
+  const sayInView = (words) => {
+    say(words, 'done');
+    said.scrollIntoView({ block: 'center' });
+  };
+  /** Nothing is sent that the person has not seen, so a loss or a later change needs another tap. */
+  const stopWaiting = () => {
+    sayInView(`${notSaved} ${loss}`);
+    pressed = null;
+    loss = '';
+  };
+  const finishPaste = () => {
+    unfinishedPastes -= 1;
+    const button = pressed;
+    if (unfinishedPastes || !button) return;
+    pressed = null;
+    say('');
+    button.click();
   };
   const isChanged = () => !text.hidden && parts() !== JSON.stringify(was.map((_, i) => i));
   /** @param {boolean} asItLooks */
@@ -337,8 +373,21 @@ function edit(field) {
   for (const editor of [text, field]) {
     editor.addEventListener('drop', (event) => refuse(event, event.dataTransfer));
     editor.addEventListener('paste', (event) => refuse(event, event.clipboardData));
-    editor.addEventListener('paste', (event) => pasteAndReport(event, editor));
+    editor.addEventListener('paste', (event) => {
+      unfinishedPastes += 1;
+      pasteAndReport(event, editor).finally(finishPaste);
+    });
   }
+  // The plain text lacks headings, tables and footnotes, so the form is sent when the paste is converted.
+  field.form?.addEventListener('submit', (event) => {
+    if (!unfinishedPastes && !loss) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (loss) return stopWaiting();
+    pressed = event.submitter;
+    sayInView(waits);
+  });
+  field.form?.addEventListener('input', ({ isTrusted, target }) => pressed && isTrusted && target !== text && target !== field && stopWaiting());
   text.addEventListener('compositionstart', () => (isComposing = true));
   text.addEventListener('compositionend', () => (isComposing = false));
   text.addEventListener('keydown', (event) => {

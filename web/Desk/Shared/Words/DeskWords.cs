@@ -59,7 +59,15 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
         NoAnswer,
         NoPictures,
         NoFiles,
-        PastedAsPlainText);
+        PastedAsPlainText,
+        this[
+            "Venter på det du limte inn. Bli på siden, så går det videre av seg selv.",
+            "Ventar på det du limte inn. Bli på sida, så går det vidare av seg sjølv.",
+            "Waiting for the text you pasted. Stay on this page, and it will continue by itself."],
+        this[
+            "Ingenting er lagret. Se over teksten, og trykk på knappen igjen.",
+            "Ingenting er lagra. Sjå over teksten, og trykk på knappen igjen.",
+            "Nothing has been saved. Check the text, then press the button again."]);
     public string Footnote => this["Fotnote", "Fotnote", "Footnote"];
     public string Footnotes => this["Fotnoter", "Fotnotar", "Footnotes"];
     public string FootnoteTool => string.Join(
