@@ -241,7 +241,8 @@ internal static class ConsultationApiRules
             - Until it is sent, work on the response, a change of its parties, and a new `title`, `issuer` or
               `reference` return `409 response.file_fixed`. An oral hearing can still be moved, and its file keeps the
               time that it has.
-            - Reopening, abandoning and any redaction delete the file with its contact person.
+            - Reopening deletes the file and keeps its contact person, whom the next file names unless you send another
+              `contact`. Abandoning and any redaction delete both.
             """
         );
 

@@ -33,7 +33,10 @@ internal sealed record SubmissionRequest
     /// <summary>The time of a past submission, for imports by operators. Omit it otherwise.</summary>
     public DateTimeOffset? At { get; init; }
 
-    /// <summary>Whom the issuer can ask. Is in the file, which becomes public.</summary>
+    /// <summary>
+    /// Whom the issuer can ask. Is in the file, which becomes public. A reopened response keeps its contact person if
+    /// you omit this; <c>{}</c> names nobody.
+    /// </summary>
     public ResponseContactRecord? Contact { get; init; }
 
     /// <summary>

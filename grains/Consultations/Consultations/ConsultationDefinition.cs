@@ -47,7 +47,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             "reason",
         ]);
 
-    public int SnapshotFormatVersion => 11;
+    public int SnapshotFormatVersion => 12;
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 

@@ -269,8 +269,12 @@ internal sealed record ResponseNotReady : ConsultationEvent;
 /// <summary>The lead made the file that it is going to send. Nothing is public yet.</summary>
 internal sealed record ResponseFileFixed(Submission File) : ConsultationEvent;
 
-/// <summary>The fixed file was deleted, with its contact person.</summary>
-internal sealed record ResponseFileDiscarded(DateTimeOffset At) : ConsultationEvent;
+/// <summary>The fixed file was deleted.</summary>
+/// <param name="KeepsContact">True if its contact person stays for the next file; false if that was deleted too.</param>
+internal sealed record ResponseFileDiscarded(
+    DateTimeOffset At,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool KeepsContact = false
+) : ConsultationEvent;
 
 /// <summary>A person reviewed a finding and confirmed that the passage may be published.</summary>
 internal sealed record FindingConfirmed(FindingId Id) : ConsultationEvent;

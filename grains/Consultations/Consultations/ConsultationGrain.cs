@@ -72,7 +72,11 @@ internal sealed partial class ConsultationGrain(
             state.IsHiddenFrom(command.By)
                 ? Consultation.DecideAsIfNonexistent(decide)
                 : state
-                    .DiscardFileIfOutdated(decide(state), Journal.Stream, Clock.Now())
+                    .DiscardFileIfOutdated(
+                        state.DeleteContactIfDropped(decide(state), Journal.Stream),
+                        Journal.Stream,
+                        Clock.Now()
+                    )
                     .Then(events => ConvertIfFileDiscarded(state, events));
 
         Decision<ConsultationEvent> ConvertIfFileDiscarded(

@@ -296,7 +296,8 @@ internal sealed partial record JointResponse
         return decision.WithFallbackRefusal(CommandTextFields.ResponseReason.Check(reason));
     }
 
-    public JointResponse With(ConsultationEvent change) => WithWorkAfter(change).WithDiscussionAfter(change);
+    public JointResponse With(ConsultationEvent change) =>
+        WithKeptContactAfter(change).WithWorkAfter(change).WithDiscussionAfter(change);
 
     private JointResponse WithWorkAfter(ConsultationEvent change) =>
         change switch

@@ -13,10 +13,17 @@ public interface IConsultationSubmission : IGrainWithStringKey
     Task<Outcome<SubmissionView>> Submit(Command command, NewSubmission submission, CancellationToken cancellation);
 
     /// <summary>
-    /// Deletes the fixed file with its contact person, so that the work goes on. For the lead. Idempotent.
+    /// Deletes the fixed file, so that the work goes on. Its contact person stays. For the lead. Idempotent.
     /// </summary>
     [Alias("discard-unsent-file")]
     Task<Outcome<ResponseView>> DiscardUnsentFile(Command command, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the contact person of a reopened response, whom the next file names unless it is given another. Null if
+    /// there is none, and for all but the lead.
+    /// </summary>
+    [Alias("find-kept-contact")]
+    Task<ResponseContact?> FindKeptContact(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Updates the details of how the response was sent and received. <paramref name="basedOn"/> is the consultation's

@@ -50,7 +50,7 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
             TextRole.Section => text.PartNumber == redaction.Number && IsNamedVersion(text, redaction),
             TextRole.Comment or TextRole.Amendment => text.PartNumber == redaction.Number,
             TextRole.Statement => text.StatementAuthor == redaction.Centre && !IsKeptStatement(text, redaction),
-            TextRole.Contact => text.Hash == response.FinalFile?.Facts.Sender,
+            TextRole.Contact => text.Hash == response.CurrentContact,
             _ => true,
         };
     }

@@ -66,16 +66,35 @@ internal sealed partial record Consultation
         }
 
         var isDiscarded = decision.Events.Any(it => it is ResponseFileDiscarded);
-        return decision with
+        var discarding = isDiscarded
+            ? decision
+            : decision with
+            {
+                Events = [new ResponseFileDiscarded(now), .. decision.Events],
+            };
+        var keptContact = With(discarding.Events).Response.KeptContact;
+        return AddDeletion(discarding, stream, file.FileAndTextHashes().Where(it => it != keptContact));
+    }
+
+    /// <summary>Completes any decision. A kept contact person is deleted as soon as the response has no use for it.</summary>
+    public Decision<ConsultationEvent> DeleteContactIfDropped(Decision<ConsultationEvent> decision, string stream) =>
+        Response.KeptContact is { } contact && With(decision.Events).Response.CurrentContact != contact
+            ? AddDeletion(decision, stream, [contact])
+            : decision;
+
+    private static Decision<ConsultationEvent> AddDeletion(
+        Decision<ConsultationEvent> decision,
+        string stream,
+        IEnumerable<string> hashes
+    ) =>
+        decision with
         {
-            Events = isDiscarded ? decision.Events : [new ResponseFileDiscarded(now), .. decision.Events],
             ExtraStatements =
             [
                 .. decision.ExtraStatements ?? [],
-                .. ErasedTexts.DeleteReplacedStatements(stream, file.FileAndTextHashes()),
+                .. ErasedTexts.DeleteReplacedStatements(stream, hashes),
             ],
         };
-    }
 
     private bool IsSenderOfFixedFile(Caller by) =>
         Response.FixedFile is not null && by.MayEditFor(Response.Lead) && by.MaySubmitResponses();

@@ -57,6 +57,12 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
             cancellation
         );
 
+    public async Task<ResponseContact?> FindKeptContact(Caller by, CancellationToken cancellation)
+    {
+        var refusal = CheckCanReadResponse(by) ?? Committed.Response.CheckIsLead(by);
+        return refusal is null ? await files.ReadKeptContact(Committed.Response, cancellation) : null;
+    }
+
     public async Task<Outcome<SubmissionView>> ChangeSubmission(
         Command command,
         long? basedOn,

@@ -11,6 +11,14 @@ internal sealed partial record JointResponse
     [JsonIgnore]
     public Submission? FinalFile => Submission ?? FixedFile;
 
+    /// <summary>The hash of the contact details of a discarded file, which the next file gets; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? KeptContact { get; init; }
+
+    /// <summary>The hash of the contact details that the response has now; null for none.</summary>
+    [JsonIgnore]
+    public string? CurrentContact => FinalFile?.Facts.Sender ?? KeptContact;
+
     /// <summary>The findings that a person must review, first by section and then by verdict.</summary>
     [JsonIgnore]
     public IEnumerable<PlacedFinding> PersonalDataFindings =>
@@ -112,14 +120,14 @@ internal sealed partial record JointResponse
     public Refusal? CheckCanSubmit(ResponseWorkContext work, NewSubmission request) =>
         CheckCanSubmit(work) ?? CheckInput(request);
 
-    /// <summary>The work goes on where it was, with all its answers.</summary>
+    /// <summary>The work goes on where it was, with all its answers and its contact person.</summary>
     public Decision<ConsultationEvent> DiscardFile(Caller by, DateTimeOffset now) =>
         CheckIsLead(by) switch
         {
             { } refusal => refusal,
             _ when State == ResponseState.Submitted => ConsultationRefusals.IsSubmitted,
             _ when FixedFile is null => Decision.AlreadySo,
-            _ => new ResponseFileDiscarded(now),
+            _ => new ResponseFileDiscarded(now, KeepsContact: true),
         };
 
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>
@@ -230,6 +238,19 @@ internal sealed partial record JointResponse
         var isReviewer = by.Organisation == author || by.MayEditFor(Lead);
         return isReviewer ? null : ConsultationRefusals.FindingOfOthers;
     }
+
+    private JointResponse WithKeptContactAfter(ConsultationEvent change) =>
+        change switch
+        {
+            ResponseFileDiscarded { KeepsContact: true } => this with { KeptContact = CurrentContact },
+            _ when KeptContact is null => this,
+            ResponseFileFixed or ResponseSubmitted or ResponseAbandoned or LeadChanged => this with
+            {
+                KeptContact = null,
+            },
+            ResponseRedacted erasure when erasure.Hashes.Contains(KeptContact) => this with { KeptContact = null },
+            _ => this,
+        };
 
     private JointResponse With(SubmissionChanged changed)
     {

@@ -112,7 +112,8 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     )
     {
         var names = await ReadOrganisationNames(consultation.Response, cancellation);
-        var sender = await ReadSender(consultation.Response, submission.Contact, cancellation);
+        var contact = submission.Contact ?? await ReadKeptContact(consultation.Response, cancellation);
+        var sender = await ReadSender(consultation.Response, contact, cancellation);
         return (
             await RenderFile(
                 consultation,
@@ -124,6 +125,30 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             ),
             names,
             StoredTextFactory.ToSalted(JournalJson.Write(sender))
+        );
+    }
+
+    /// <summary>
+    /// The contact person of a discarded file; null if there is none. The lead's own number and address are left out,
+    /// because the next letter may not name the lead.
+    /// </summary>
+    public async Task<ResponseContact?> ReadKeptContact(JointResponse response, CancellationToken cancellation)
+    {
+        if (
+            response.KeptContact is not { } hash
+            || await texts.ReadText(hash, cancellation) is not { Length: > 0 } body
+        )
+        {
+            return null;
+        }
+
+        var sender = JournalJson.Read<ResponseSender>(body);
+        var lead = await grains.CentreQueries.Shown(response.Lead, cancellation);
+        var centre = lead?.Profile.Contact;
+        return new(
+            sender.Contact is "" ? null : sender.Contact,
+            sender.Telephone is "" || sender.Telephone == centre?.Telephone ? null : sender.Telephone,
+            sender.Email is "" || sender.Email == centre?.Email ? null : sender.Email
         );
     }
 

@@ -68,7 +68,6 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     {
         var grain = grains.Consultation(consultation.Id);
         var waiting = (await grain.ListNextStepsForParty(request.By, request.Organisation, cancellation)).Value;
-        var isSender = response.IfFinished is { IsLeadSender: true } && response.Lead == request.Organisation;
 
         // Sections come first. Forms name their versions, so a form under a newer difference is refused.
         var sections = await Task.WhenAll(
@@ -104,7 +103,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
                 : [],
             RemovableParties = await grain.RemovableParties(request.By, cancellation),
             UnseenPartyChanges = waiting?.PartyChanges ?? [],
-            SuggestedContact = isSender ? await SuggestContact(request, cancellation) : null,
+            SuggestedContact = await SuggestContact(request, grain, response, cancellation),
         };
         return response.Allows(ResponseAction.Discuss)
             ? await AddOpenForms(request, grain, model, cancellation)
@@ -170,11 +169,32 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         return preview.Value;
     }
 
-    private async Task<ResponseContact> SuggestContact(DeskRequest request, CancellationToken cancellation)
+    private async Task<ResponseContact?> SuggestContact(
+        DeskRequest request,
+        IConsultationGrain grain,
+        ResponseView response,
+        CancellationToken cancellation
+    )
     {
+        if (response.IfFinished is not { } preview || response.Lead != request.Organisation)
+        {
+            return null;
+        }
+
+        var kept = await grain.FindKeptContact(request.By, cancellation);
+        if (!preview.IsLeadSender)
+        {
+            return kept;
+        }
+
         var centre = request
             .Context.Site.Centres.FirstOrDefault(one => one.Id == request.Organisation)
             ?.Profile.Contact;
+        if (kept is { Name: not null })
+        {
+            return new(kept.Name, kept.Telephone ?? centre?.Telephone, kept.Email ?? centre?.Email);
+        }
+
         var found = await grains.PersonQueries.Staff(request.By, request.Organisation, null, AtOnce, cancellation);
         var staff = found.Value;
         var name = staff.IsDefault ? null : staff.FirstOrDefault(one => one.Person == request.By.Person)?.Details?.Name;

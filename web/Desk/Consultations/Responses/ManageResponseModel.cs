@@ -63,7 +63,7 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
     /// <summary>The changes of the parties that the organisation has not seen yet.</summary>
     public ImmutableArray<PartyChange> UnseenPartyChanges { get; init; } = [];
 
-    /// <summary>The suggested contact person: the caller, at the centre's telephone and e-mail address.</summary>
+    /// <summary>The contact person of the last file, or else the caller at the centre's number and address.</summary>
     public ResponseContact? SuggestedContact { get; init; }
 
     public IEnumerable<string> QuestionsWithoutSection =>

@@ -112,7 +112,11 @@ public class SendingAFinishedText(RunningGateway gateway)
     [Theory]
     [InlineData("reopen", null, null), InlineData("abandon", null, null)]
     [InlineData("redactions", "comment", 1), InlineData("redactions", "file", null)]
-    public async Task a_discarded_file_is_deleted_with_its_contact_person(string step, string? part, int? number)
+    public async Task a_discarded_file_is_deleted_and_only_reopening_keeps_its_contact_person(
+        string step,
+        string? part,
+        int? number
+    )
     {
         var text = await Staged.On(gateway, TextStage.FileFixed);
         Assert.Equal(2, await text.StoredFilesAndContacts());
@@ -129,7 +133,7 @@ public class SendingAFinishedText(RunningGateway gateway)
 
         Assert.Equal(step == "abandon" ? "abandoned" : "signing", response.Text("state"));
         Assert.Null(await text.FixedFile());
-        Assert.Equal(0, await text.StoredFilesAndContacts());
+        Assert.Equal(step == "reopen" ? 1 : 0, await text.StoredFilesAndContacts());
         await gateway.Operator.Patch($"{text.Api}/submission", new { sent = true }, IfMatch.Any).IsStatus(404);
     }
 
@@ -149,7 +153,7 @@ public class SendingAFinishedText(RunningGateway gateway)
 
         discarded = discarded with { Gateway = server.Gateway };
         Assert.Null(await discarded.FixedFile());
-        Assert.Equal(0, await discarded.StoredFilesAndContacts());
+        Assert.Equal(1, await discarded.StoredFilesAndContacts());
         Assert.Contains(
             "response.sending",
             await server.ReadText($"/v1/centres/{kept.Lead}/waiting"),

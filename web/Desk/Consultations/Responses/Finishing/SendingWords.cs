@@ -18,9 +18,9 @@ internal static class SendingWords
             "It will then be published on the site and can no longer be edited."];
 
         public string OpeningAgainMeans => words[
-            "Fant dere en feil, eller vil flere svare? Åpner dere teksten igjen, må dere oppgi kontaktpersonen på nytt og lage en ny fil. Svarene står til dere retter noe.",
-            "Fann de ein feil, eller vil fleire svare? Opnar de teksten att, må de oppgi kontaktpersonen på nytt og lage ei ny fil. Svara står til de rettar noko.",
-            "To fix a mistake or collect more signatures, reopen the text. You will need to enter the contact person again and generate a new file. Existing answers remain valid unless you edit the text."];
+            "Fant dere en feil, eller vil flere svare? Åpner dere teksten igjen, må dere lage en ny fil. Svarene står til dere retter noe.",
+            "Fann de ein feil, eller vil fleire svare? Opnar de teksten att, må de lage ei ny fil. Svara står til de rettar noko.",
+            "To fix a mistake or collect more signatures, reopen the text. You will need to generate a new file. Existing answers remain valid unless you edit the text."];
 
         public string HeadingIsInFile => words[
             "Tittel, mottaker og saksnummer står i den ferdige fila. Teksten må åpnes igjen før dere kan rette dem.",

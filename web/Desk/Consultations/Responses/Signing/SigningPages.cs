@@ -1,5 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Consultations;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Erasures;
@@ -10,6 +11,12 @@ namespace NetworkBackend.Web.Desk.Responses.Signing;
 /// <summary>Records a centre's verdict on a joint response.</summary>
 internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, FindingQuestions questions) : IDeskSection
 {
+    /// <summary>The hidden field with the hash of the reason for a no, with which the form was filled in.</summary>
+    public const string EarlierReasonField = "forrige-grunn";
+
+    /// <summary>The same for a reservation.</summary>
+    public const string EarlierReservationField = "forrige-forbehold";
+
     public ImmutableArray<DeskPage> Pages =>
         [
             new("signingPage", "GET", ResponseLinks.Route.Sign, Role.Leader, page.Show),
@@ -21,6 +28,10 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
                 WithRouteItemOrRedirect<ConsultationId>(RecordVerdict)
             ),
         ];
+
+    /// <summary>It ignores white space, which browsers change.</summary>
+    public static string HashStatement(string statement) =>
+        Digests.HashInputValues([string.Concat(statement.Where(it => !char.IsWhiteSpace(it)))]);
 
     private async Task<DeskResponse> RecordVerdict(
         DeskRequest request,
@@ -35,6 +46,11 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
 
         var grain = grains.Consultation(id);
         var verdict = ReadVerdict(request);
+        if (verdict.Verdict == Verdict.SignExcept && IsUntouched(request, EarlierReasonField))
+        {
+            return await page.Show(request.WithError(request.Context.Words.ReasonIsNoReservation), cancellation);
+        }
+
         if (await questions.AskAboutLinks(request, verdict.Text, stored: null, cancellation) is { } asked)
         {
             return asked;
@@ -57,6 +73,9 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
         var judged = await grain.GiveVerdict(request.CreateCommand(), request.Organisation, verdict, cancellation);
         return await page.RedirectOrShowRefusal(request, id, judged.Refusal, ResponseMessages.Answered, cancellation);
     }
+
+    private static bool IsUntouched(DeskRequest request, string hashField) =>
+        request.ReadText(hashField) == HashStatement(request.ReadText("ord"));
 
     /// <summary>The verdict on the text that was read: the form has the hash of each section.</summary>
     private static GivenVerdict ReadVerdict(DeskRequest request)
@@ -86,7 +105,8 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
             Verdict.Dissent when words is null => Verdict.Abstain,
             var chosenVerdict => chosenVerdict,
         };
-        return new(verdict, except, words, read)
+        var isLeftOver = IsUntouched(request, EarlierReasonField) || IsUntouched(request, EarlierReservationField);
+        return new(verdict, except, verdict == Verdict.Sign && isLeftOver ? null : words, read)
         {
             Title = request.SubmittedFields["overskrift"],
             Issuer = request.SubmittedFields["avis"],

@@ -67,6 +67,14 @@ internal static class SigningWords
             "Forbeholdet, eller hvorfor dere sier nei",
             "Atterhaldet, eller kvifor de seier nei",
             "Your reservations or reasons"];
+        public string YesDropsEarlierStatement => words[
+            "Velger du «Ja», blir ikke det dere skrev sist, med.",
+            "Vel du «Ja», blir ikkje det de skreiv sist, med.",
+            "If you choose ‘Yes’, what you wrote last time is left out."];
+        public string ReasonIsNoReservation => words[
+            "I feltet står grunnen til at dere sa nei. Skriv forbeholdet slik det skal stå i teksten, eller velg «Ja».",
+            "I feltet står grunnen til at de sa nei. Skriv atterhaldet slik det skal stå i teksten, eller vel «Ja».",
+            "The box still has your reason for declining. Write your reservations as they should appear, or choose ‘Yes’."];
         public string WhatALetterShows => words[
             "Navnet på organisasjonen, svaret og det dere skriver her, blir offentlig sammen med teksten.",
             "Namnet på organisasjonen, svaret og det de skriv her, blir offentleg saman med teksten.",
