@@ -178,7 +178,7 @@ internal static class UpdateApiRules
             A centre that is asked again after new content can still withdraw.
 
             An optional `comment` (up to 2,000 characters) is for the owner: only the owner and the centre that wrote it
-            see it, in `centres`.
+            see it, in `centres`. A co-publisher sends one without changing its consent with the `answer` `comment`.
 
             To consent only to the version that you have read, send its `ETag` as `If-Match`.
             """

@@ -353,7 +353,7 @@ export interface TextChange {
 }
 
 export interface ConsentAnswer {
-  answer: "accept" | "decline" | "withdraw";
+  answer: "accept" | "decline" | "withdraw" | "comment";
   /** For the owner only. */
   comment?: string;
 }

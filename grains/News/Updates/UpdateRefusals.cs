@@ -46,7 +46,7 @@ internal static class UpdateRefusals
     public static Refusal HasAccepted { get; } = new(
         RefusalKind.Conflict, "consent.accepted", "The centre has accepted and can no longer decline. Send `withdraw` to withdraw its consent.");
     public static Refusal HasNotAccepted { get; } = new(
-        RefusalKind.Conflict, "consent.not_accepted", "The centre has not accepted, so it has no consent to withdraw. Send `decline` instead.");
+        RefusalKind.Conflict, "consent.not_accepted", "The centre has not accepted, so it can neither withdraw nor only comment. Send `accept` or `decline` instead.");
     public static Refusal HasNewContent { get; } = new(
         RefusalKind.Conflict, "consent.new_content", "The update has got new content since the version that you answer to. Read it, and answer again.");
     public static Refusal HasAnswered { get; } = new(

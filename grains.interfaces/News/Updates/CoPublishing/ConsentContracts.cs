@@ -33,6 +33,9 @@ public enum ConsentAnswer
 
     /// <summary>Withdraw consent after accepting.</summary>
     Withdraw,
+
+    /// <summary>Only send a comment, after accepting.</summary>
+    Comment,
 }
 
 /// <summary>A centre and its consent.</summary>
@@ -68,6 +71,17 @@ public sealed partial record InvitationAnswer(
     ConsentAnswer Answer,
     [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string? Comment = null,
     long? Version = null
+);
+
+/// <summary>What has changed in an update since a centre last answered.</summary>
+/// <param name="Answered">The content that it answered to. It has no texts if they are erased.</param>
+/// <param name="Texts">The changes of the texts, by language.</param>
+/// <param name="WasAccepted">False if it declined or withdrew, and is asked again.</param>
+[GenerateSerializer, Immutable, Alias("changes-since-answer")]
+public sealed partial record ChangesSinceAnswer(
+    UpdateContent Answered,
+    ImmutableArray<TextChange> Texts,
+    bool WasAccepted
 );
 
 /// <summary>A co-publisher whose consent is for an earlier revision.</summary>

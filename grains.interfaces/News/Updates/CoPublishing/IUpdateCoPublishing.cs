@@ -50,18 +50,9 @@ public interface IUpdateCoPublishing : IGrainWithStringKey
     Task<Outcome<UpdateView>> RedactComments(Command command, OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>
-    /// Compares the text that a co-publisher accepted last with the current one, by language. Empty if it is the same.
+    /// Compares the current content with the one that a co-publisher accepted last, or that a centre which is asked
+    /// again said no to. Null if nothing has changed, or if the caller cannot read for that centre.
     /// </summary>
-    [Alias("list-changes-since-consent")]
-    Task<Outcome<ImmutableArray<TextChange>>> ListChangesSinceConsent(
-        Caller by,
-        OrganisationId centre,
-        CancellationToken cancellation
-    );
-
-    /// <summary>
-    /// Returns the content that a co-publisher accepted last; the current one if nothing has changed since.
-    /// </summary>
-    [Alias("get-content-accepted-by")]
-    Task<Outcome<UpdateContent>> GetContentAcceptedBy(Caller by, OrganisationId centre, CancellationToken cancellation);
+    [Alias("find-changes-since-answer")]
+    Task<ChangesSinceAnswer?> FindChangesSinceAnswer(Caller by, OrganisationId centre, CancellationToken cancellation);
 }

@@ -67,7 +67,7 @@ internal sealed partial record Update
         }
     }
 
-    /// <summary>Accepts or declines an invitation, or withdraws a consent.</summary>
+    /// <summary>Accepts or declines an invitation, withdraws a consent, or comments.</summary>
     public Decision<UpdateEvent> Answer(UpdateViewer viewer, InvitationAnswer answer, ConsentContext context)
     {
         var centre = answer.Centre;
@@ -88,6 +88,7 @@ internal sealed partial record Update
             (ConsentState.Accepted, ConsentAnswer.Accept) => !HasUnconfirmedCorrection(centre, read ?? WriteCount),
             (ConsentState.Declined, ConsentAnswer.Decline) => true,
             (ConsentState.Withdrawn, ConsentAnswer.Withdraw) => true,
+            (_, ConsentAnswer.Comment) => true,
             _ => false,
         };
         if (isRepeated && context.CommentHash is null)
@@ -111,6 +112,7 @@ internal sealed partial record Update
             _ when State == UpdateState.Merged => UpdateRefusals.IsMerged,
             _ when before is { IsRemoved: true } => UpdateRefusals.WasRemoved,
             (_, ConsentAnswer.Accept) when read < LastNewContentNumber => UpdateRefusals.HasNewContent,
+            (not ConsentState.Accepted, ConsentAnswer.Comment) => UpdateRefusals.HasNotAccepted,
             (ConsentState.Accepted, ConsentAnswer.Decline) => UpdateRefusals.HasAccepted,
             (ConsentState.Invited or ConsentState.Declined, ConsentAnswer.Withdraw) when !before!.IsAskedAgain =>
                 UpdateRefusals.HasNotAccepted,
@@ -143,11 +145,15 @@ internal sealed partial record Update
     {
         var consent = answer.Answer switch
         {
-            ConsentAnswer.Accept => ConsentState.Accepted,
+            ConsentAnswer.Accept or ConsentAnswer.Comment => ConsentState.Accepted,
             ConsentAnswer.Decline => ConsentState.Declined,
             _ => ConsentState.Withdrawn,
         };
-        var acceptsEarlierText = consent == ConsentState.Accepted && context.ReadWritingNumber < LastChangeNumber;
+
+        // A comment confirms no correction.
+        var writing =
+            answer.Answer == ConsentAnswer.Comment ? LastConsentOf(answer.Centre).Writing : context.ReadWritingNumber;
+        var acceptsEarlierText = consent == ConsentState.Accepted && writing < LastChangeNumber;
 
         // An operator answers for the centres of an activity, who agreed to organise it. The owner need not be
         // notified.
@@ -155,7 +161,7 @@ internal sealed partial record Update
         return new(
             answer.Centre,
             consent,
-            Writing: acceptsEarlierText ? context.ReadWritingNumber : null,
+            Writing: acceptsEarlierText ? writing : null,
             context.CommentHash,
             IsNews: isNews ? true : null
         );

@@ -82,7 +82,7 @@ internal sealed partial class UpdateGrain : IUpdateCoPublishing
         CancellationToken cancellation
     ) => RedactComments(command, (OrganisationId?)centre, cancellation);
 
-    public async Task<Outcome<ImmutableArray<TextChange>>> ListChangesSinceConsent(
+    public async Task<ChangesSinceAnswer?> FindChangesSinceAnswer(
         Caller by,
         OrganisationId centre,
         CancellationToken cancellation
@@ -90,33 +90,24 @@ internal sealed partial class UpdateGrain : IUpdateCoPublishing
     {
         await Journal.WaitForCommitsInFlight(cancellation);
         var update = Committed;
-        if (CheckVisible(await LoadViewer(by, cancellation)) is { } refusal)
+        var refusal = CheckVisible(await LoadViewer(by, cancellation));
+        if (refusal is not null || !by.MayReadFor(centre) || update.State == UpdateState.Withdrawn)
         {
-            return refusal;
+            return null;
         }
 
         var accepted = update.OutdatedConsents.FirstOrDefault(it => it.Centre == centre);
-        if (accepted is null || !by.MayReadFor(centre))
+        var writing = accepted?.Writing ?? await history.FindWritingDeclinedBy(centre, cancellation);
+        if (writing is not { } answered || (accepted is null && answered >= update.LastChangeNumber))
         {
-            return ImmutableArray<TextChange>.Empty;
+            return null;
         }
 
-        return await history.TextChangesSinceWriting(accepted.Writing, cancellation);
-    }
-
-    public async Task<Outcome<UpdateContent>> GetContentAcceptedBy(
-        Caller by,
-        OrganisationId centre,
-        CancellationToken cancellation
-    )
-    {
-        var update = await Get(by, cancellation);
-        return
-            update.Succeeded
-            && by.MayReadFor(centre)
-            && update.Value.Unconfirmed.FirstOrDefault(it => it.Centre == centre) is { } accepted
-            ? await history.ContentOfWriting(accepted.Writing, cancellation)
-            : update.Select(it => it.Content);
+        return new(
+            await history.ContentOfWriting(answered, cancellation),
+            await history.TextChangesSinceWriting(answered, cancellation),
+            WasAccepted: accepted is not null
+        );
     }
 
     /// <summary>No page shows a replaced comment, so nobody could find or erase it later.</summary>

@@ -1,5 +1,6 @@
 using NetworkBackend.Files;
 using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -193,6 +194,32 @@ internal sealed class UpdateHistory(
         int writing,
         CancellationToken cancellation
     ) => UpdateTexts.DiffByLanguage(await ContentOfWriting(writing, cancellation), await CurrentContent(cancellation));
+
+    /// <summary>The writing that a centre last declined or withdrew from; null unless it is being asked again.</summary>
+    public async Task<int?> FindWritingDeclinedBy(OrganisationId centre, CancellationToken cancellation)
+    {
+        var current = journal.LastCommit.State;
+        if (current.WriteCount == 1 || current.CoPublisherConsents.ConsentOf(centre) != ConsentState.Invited)
+        {
+            return null;
+        }
+
+        int? declined = null;
+        ConsentState? previous = null;
+        await foreach (var (_, state) in journal.ReadHistory(cancellation))
+        {
+            var answer = state.CoPublisherConsents.FirstOrDefault(it => it.Id == centre);
+            if (answer is { Consent: not ConsentState.Invited } && answer.Consent != previous)
+            {
+                var isOwnNo = answer is { Consent: not ConsentState.Accepted, IsRemoved: false };
+                declined = isOwnNo ? state.WriteCount : null;
+            }
+
+            previous = answer?.Consent;
+        }
+
+        return declined;
+    }
 
     /// <summary>The content of each writing with its revision, oldest first.</summary>
     public async Task<ImmutableArray<(int Revision, ContentHashes Said)>> ListWritings(

@@ -13,12 +13,12 @@ public class AnsweringAnInvitation
         Accepted.Answer(Editor(Varres), Varres, ConsentAnswer.Withdraw)
     );
 
-    //                              accept  decline              withdraw
+    //                              accept  decline              withdraw  comment
     [Theory]
-    [InlineData("invited", "yes", "yes", "consent.not_accepted")]
-    [InlineData("accepted", "so", "consent.accepted", "yes")]
-    [InlineData("declined", "yes", "so", "consent.not_accepted")]
-    [InlineData("withdrawn", "yes", "yes", "so")]
+    [InlineData("invited", "yes", "yes", "consent.not_accepted", "consent.not_accepted")]
+    [InlineData("accepted", "so", "consent.accepted", "yes", "so")]
+    [InlineData("declined", "yes", "so", "consent.not_accepted", "consent.not_accepted")]
+    [InlineData("withdrawn", "yes", "yes", "so", "consent.not_accepted")]
     public void the_allowed_answers_depend_on_the_previous_answer(string before, params string[] expected)
     {
         var update = before switch

@@ -6,6 +6,7 @@ internal static class ConsentButtons
     public const string Accept = "ja";
     public const string Decline = "nei";
     public const string Withdraw = "trekk";
+    public const string Comment = "kommenter";
     public const string TakeBackQuestion = "ta-tilbake";
     public const string AskAgain = "igjen";
     public const string Remove = "fjern";
@@ -13,5 +14,5 @@ internal static class ConsentButtons
     public const string Acknowledge = "lest";
 
     public static ImmutableArray<string> All { get; } =
-    [Accept, Decline, Withdraw, TakeBackQuestion, AskAgain, Remove, EraseWords, Acknowledge];
+    [Accept, Decline, Withdraw, Comment, TakeBackQuestion, AskAgain, Remove, EraseWords, Acknowledge];
 }

@@ -41,10 +41,21 @@ internal static class ConsentWords
             "has made a correction since you accepted. You are still a co-publisher."];
         public string WhatIsNew => words[
             "Dette er endret siden dere sa ja", "Dette er endra sidan de sa ja", "Changes since you accepted"];
-        public string AcceptedTextIsErased => words[
-            "Teksten dere sa ja til, er slettet, så vi kan ikke vise hva som er endret.",
-            "Teksten de sa ja til, er sletta, så vi kan ikkje vise kva som er endra.",
-            "The text you accepted has been erased, so we cannot show what has changed."];
+        public string HasChangedSinceYourNo => words[
+            "har endret saken siden dere sa nei, og spør igjen. Står dere bak den nå?",
+            "har endra saka sidan de sa nei, og spør igjen. Står de bak ho no?",
+            "has changed this update since you declined, and invites you again. Co-publish the new version?"];
+        public string ChangedSinceYourNo => words[
+            "Dette er endret siden dere sa nei", "Dette er endra sidan de sa nei", "Changes since you declined"];
+        public string SendCommentToOwner => words["Send meldingen", "Send meldinga", "Send comment"];
+        public string CommentReplacesEarlier => words[
+            "En ny melding erstatter den dere skrev før.",
+            "Ei ny melding erstattar den de skreiv før.",
+            "A new comment replaces your earlier one."];
+        public string AnsweredTextIsErased => words[
+            "Teksten dere svarte på, er slettet, så vi kan ikke vise hva som er endret.",
+            "Teksten de svara på, er sletta, så vi kan ikkje vise kva som er endra.",
+            "The text you replied to has been erased, so we cannot show what has changed."];
         public string HasNewContent => words[
             "Saken har fått nytt innhold siden du åpnet den. Les den igjen, og svar så.",
             "Saka har fått nytt innhald sidan du opna ho. Les ho igjen, og svar så.",

@@ -7,17 +7,9 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of another organisation's update.</summary>
-/// <param name="PreviouslyAcceptedContent">
-/// The content that the organisation accepted; null if it has not changed since.
-/// </param>
-/// <param name="ChangesSinceAcceptance">The changes since then.</param>
+/// <param name="Changes">What has changed since the organisation answered; null if nothing has.</param>
 /// <param name="Announcement">The same update with its source, if it is an announcement.</param>
-public sealed record InvitationModel(
-    UpdateView Update,
-    UpdateContent? PreviouslyAcceptedContent,
-    ImmutableArray<TextChange> ChangesSinceAcceptance,
-    AnnouncementModel? Announcement
-);
+public sealed record InvitationModel(UpdateView Update, ChangesSinceAnswer? Changes, AnnouncementModel? Announcement);
 
 /// <summary>
 /// Records what centres say about each other's updates: questions, answers, and words that come with them.
@@ -80,7 +72,9 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
                 when await AnnouncementPages.FindAnnouncement(request, cancellation) is not null:
                 // The text would still name them. Its page leads to the source.
                 return DeskResponse.Redirect(links);
-            case ConsentButtons.Accept or ConsentButtons.Decline or ConsentButtons.Withdraw:
+            case ConsentButtons.Comment when request.ReadTextOrNull("ord") is null:
+                return DeskResponse.Redirect(links, UpdateMessages.CommentIsEmpty);
+            case ConsentButtons.Accept or ConsentButtons.Decline or ConsentButtons.Withdraw or ConsentButtons.Comment:
                 return await AnswerInvitation(request, id, links, cancellation);
             default:
                 return DeskResponse.Redirect(links);
@@ -124,6 +118,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         {
             ConsentButtons.Accept => ConsentAnswer.Accept,
             ConsentButtons.Withdraw => ConsentAnswer.Withdraw,
+            ConsentButtons.Comment => ConsentAnswer.Comment,
             _ => ConsentAnswer.Decline,
         };
         var outcome = await grains
@@ -147,6 +142,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         // The item's page also lets them change the answer.
         return outcome.Value.Centres.First(centre => centre.Id == request.Organisation).Consent switch
         {
+            _ when answer == ConsentAnswer.Comment => DeskResponse.Redirect(address, UpdateMessages.CommentSent),
             ConsentState.Accepted => TaskPages.RedirectAfterAccepting(request.Context, id.Value),
             ConsentState.Withdrawn => DeskResponse.Redirect(address, UpdateMessages.ConsentWithdrawn),
             _ => DeskResponse.Redirect(address, SharedMessages.Declined),

@@ -489,16 +489,11 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     {
         await MarkAnswersAsRead(request, update, cancellation);
         var grain = grains.Update(update.Id);
-        var hasChanged =
-            update.State != UpdateState.Withdrawn && update.Unconfirmed.Any(it => it.Centre == request.Organisation);
-        var accepted = hasChanged
-            ? (await grain.GetContentAcceptedBy(request.By, request.Organisation, cancellation)).Value
-            : null;
-        var changes = await grain.ListChangesSinceConsent(request.By, request.Organisation, cancellation);
+        var changes = await grain.FindChangesSinceAnswer(request.By, request.Organisation, cancellation);
         var overtaken = request.Query.ContainsKey(InvitationPages.Overtaken)
             ? request.Context.Words.HasNewContent
             : null;
-        InvitationModel model = new(update, accepted, changes.OrEmpty(), await FindAnnouncement(request, cancellation));
+        InvitationModel model = new(update, changes, await FindAnnouncement(request, cancellation));
         return await renderer.RenderDeskPage<InvitationPage>(request.Context.WithError(overtaken), model);
     }
 }

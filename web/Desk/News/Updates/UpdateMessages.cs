@@ -56,6 +56,18 @@ internal sealed class UpdateMessages : IDeskMessages
         "Namnet dykkar står ikkje lenger på saka. Sjølve teksten er som før.",
         "You are no longer a co-publisher. The text itself has not changed.");
 
+    public static DeskMessage CommentSent { get; } = new(
+        "merknad-sendt",
+        "Meldingen er sendt. Navnet deres står fortsatt på saken.",
+        "Meldinga er send. Namnet dykkar står framleis på saka.",
+        "Comment sent. You are still a co-publisher.");
+
+    public static DeskMessage CommentIsEmpty { get; } = new(
+        "merknad-tom",
+        "Ingenting er sendt, for feltet var tomt.",
+        "Ingenting er sendt, for feltet var tomt.",
+        "Nothing was sent, because the box was empty.");
+
     public static DeskMessage CoPublisherRemoved { get; } = new(
         "fjernet-fra-saken",
         "De er fjernet fra saken. Selve teksten er som før.",

@@ -166,6 +166,39 @@ public class StandingBehindAnItem(RunningGateway gateway)
         Assert.Equal([joint.Owner, joint.Other], await joint.Names());
     }
 
+    [Theory, InlineData("Publiser", "Lagre endringen"), InlineData("Lagre uten å publisere", "Publiser")]
+    public async Task a_centre_that_is_asked_again_sees_what_was_corrected_since_its_no(string first, string second)
+    {
+        using var joint = await Written(first);
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Les og svar");
+        await joint.Asked.Press("Nei", ("ord", "Stryk det første ordet."));
+        await joint.Writer.Open(joint.Item);
+        await joint.Writer.Press(second, ("tekst-nb", Opposite), ("spor-igjen", joint.Other));
+
+        await joint.Asked.Open(joint.Asked.Path);
+
+        joint.Asked.Shows("har endret saken siden dere sa nei");
+        Assert.Contains("Ikke", joint.Asked.Page.QuerySelector(".runs del")!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_co_publisher_sends_a_comment_without_leaving_or_confirming_a_correction()
+    {
+        const string words = "Dette ble feil for oss.";
+        using var joint = await Accepted();
+        await joint.Writer.Press("Lagre endringen", ("tekst-nb", Opposite), ("endring", "retting"));
+        await joint.Asked.Open($"/desk/{joint.Other}/saker/{joint.Writer.CurrentId}");
+
+        await joint.Asked.Press("Send meldingen", ("ord", words));
+
+        joint.Asked.Shows("Meldingen er sendt");
+        joint.Asked.Shows("Dette er endret siden dere sa ja");
+        Assert.Equal([joint.Owner, joint.Other], await joint.Names());
+        await joint.Writer.Open($"/desk/{joint.Owner}");
+        joint.Writer.Shows(words);
+    }
+
     [Fact]
     public async Task a_removed_co_publisher_is_told_and_cannot_return_until_it_is_invited_again()
     {
