@@ -43,10 +43,13 @@ internal static class SourceApiRules
 
             - A post arrives with its featured image and its other photos, at most 30, each with its caption. If the feed
               has only a summary, so has the update, unless staff have chosen whole posts at the desk.
+            - If the API gives raw shortcodes, as with some page builders, the text comes from the feed. For an older
+              post, the server reads that post's own feed. Without one, the text ends in "…" before the first code.
             - The server lists the site's posts once a day, when the feed changes, and at `POST /v1/sources/{id}/poll`. It
               reads a changed post again, also one that has left the feed.
             - An update is withdrawn if that list lacks its post and `?p={number}` answers `404`. It returns with the post.
-            - If more than five posts vanish at once, or a post's number was never seen, staff decide in a task instead.
+            - Staff decide in a task instead if that address gives any other answer, such as a redirect or `410`. So they
+              do if more than five posts vanish at once, or if a post's number was never seen.
             - While the API is closed or fails, nothing is withdrawn, and only the feed's posts follow.
             """
         );
@@ -59,14 +62,18 @@ internal static class SourceApiRules
 
             - **Cleaning**: scripts, trackers and generated footers are removed. So is a first line that repeats the
               title. Images leave the text together with their captions.
+            - **Hidden parts**: sections that Elementor or WPBakery hide on desktops are left out with their pictures.
+              So are blocks that list other posts. A text ends in "…" before the raw rows of a page builder.
             - **Excerpts** end in "[…]" if the feed says that the text goes on, with that mark or a "Read more" link.
             - **Picture**: the first picture that is at least 300 pixels wide becomes the main picture, with its caption.
               The server stores a copy, because some picture URLs, such as Facebook's, expire. Lazy-loaded pictures
-              (`data-src`, `srcset`) and thumbnails count, too.
+              (`data-src`, `srcset`) and thumbnails count, too. A download that is interrupted is tried again after five
+              minutes. If the original has more pictures than arrived, `imported.morePictures` is true, and the update's
+              page links to them.
             - **Enclosures** with sound or film become `media`. Other files become links below the text, and an
               embedded player becomes a link in its place.
             - **Titles** that a program generated, such as "Untitled" or a cut-off start of the text, are replaced by
-              the first sentence of the text.
+              the first sentence of the text. A title from social media that ends within a sentence is completed.
             """
         );
 
@@ -147,7 +154,7 @@ internal static class SourceApiRules
             """
             A source is `failing` after three failed polls in a row. It is `silent` when it has published nothing for three
             of its usual intervals, and for at least a week. July and the days from 22 December to 2 January do not count
-            towards that time.
+            towards that time. A source whose feed has no items is `silent` at once, with the reason `feed.no_items`.
 
             | `code` in `dropped` | reason |
             |---|---|

@@ -52,7 +52,8 @@ internal sealed record NewsSourcePatch : IMergePatch
 }
 
 /// <summary>
-/// A source of news. Visible to the centre's staff. <c>reason</c> says why it fails or was stopped automatically.
+/// A source of news. Visible to the centre's staff. <c>reason</c> says why it fails or was stopped automatically, or
+/// that its feed is empty.
 /// </summary>
 internal sealed record NewsSourceResponse(
     SourceId Id,

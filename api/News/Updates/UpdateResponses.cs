@@ -52,8 +52,11 @@ internal enum Origin
     Imported,
 }
 
-/// <summary>The source of an imported update, and the URL of the original.</summary>
-internal sealed record ImportResponse(SourceId Source, string? Link);
+/// <summary>
+/// The source of an imported update, and the URL of the original. <c>morePictures</c> is true if the original has
+/// pictures that the update lacks.
+/// </summary>
+internal sealed record ImportResponse(SourceId Source, string? Link, bool MorePictures);
 
 /// <summary>A text in one language: title and Markdown as written, and the Markdown rendered as safe HTML.</summary>
 internal sealed record TextResponse(string Language, string Title, string Body, string Html)
@@ -196,7 +199,9 @@ internal sealed record UpdateResponse(
             Withdrawn: view.Withdrawn,
             Reason: view.Reason,
             Source: view.Source is { } source ? SourceResponse.From(source) : null,
-            Imported: view.Imported is { } imported ? new(imported.Source, imported.Link) : null,
+            Imported: view.Imported is { } imported
+                ? new(imported.Source, imported.Link, imported.HasMorePictures)
+                : null,
             MergedInto: view.MergedInto,
             Pending: null,
             Page: view.State == UpdateState.Published && view.Content.Audience == Audience.Public

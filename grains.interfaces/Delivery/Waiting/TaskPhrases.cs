@@ -337,9 +337,9 @@ public sealed class TaskPhrases(string language)
             "Vi får ikkje henta nyheiter frå ei kjelde. Sjekk adressa",
             "A news source is not responding. Check its URL"],
         WaitingTypes.Silent => this[
-            "En nyhetskilde har vært stille lenge. Sjekk at den virker",
-            "Ei nyheitskjelde har vore stille lenge. Sjekk at ho verkar",
-            "A news source has had no new posts for a while. Check that it still works"],
+            "En nyhetskilde gir ingen nye saker. Sjekk at den virker",
+            "Ei nyheitskjelde gjev ingen nye saker. Sjekk at ho verkar",
+            "A news source has no new posts. Check that it works"],
         WaitingTypes.Stopped => this[
             "En nyhetskilde er borte. Bytt den ut, eller fjern den",
             "Ei nyheitskjelde er borte. Byt henne ut, eller fjern henne",

@@ -107,6 +107,10 @@ public sealed partial record IncomingItem(
     /// <inheritdoc cref="ImportedNews.Reading"/>
     [Id(6)]
     public ItemReading Reading { get; init; } = ItemReading.Whole;
+
+    /// <inheritdoc cref="ImportedNews.LacksPictures"/>
+    [Id(7)]
+    public bool? LacksPictures { get; init; }
 }
 
 /// <summary>What identifies a post on its own website.</summary>

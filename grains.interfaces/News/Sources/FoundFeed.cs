@@ -11,7 +11,8 @@ public sealed partial record FeedSearch(OrganisationId Centre, string Address);
 /// <param name="Title">Its title; null if it has none.</param>
 /// <param name="NewestTitles">The titles of its first few items.</param>
 /// <param name="NeedsConfirmation">
-/// False for a feed, a front page or a category. The feed of any other page can have other news than the page shows.
+/// False for a feed, a front page or a category that has news. The feed of any other page can have other news than the
+/// page shows.
 /// </param>
 [GenerateSerializer, Immutable, Alias("found-feed")]
 public sealed partial record FoundFeed(

@@ -20,7 +20,7 @@ public enum SourceState
     /// <summary>The last polls failed.</summary>
     Failing,
 
-    /// <summary>It responds, but has had no new items for much longer than usual.</summary>
+    /// <summary>It responds, but has no items at all, or has had no new ones for much longer than usual.</summary>
     Silent,
 
     /// <summary>
@@ -75,7 +75,7 @@ public sealed partial record SourceChange(
 /// <param name="Language">The default language of its texts.</param>
 /// <param name="IsHeld">True if new items stay drafts until the centre's staff publish them.</param>
 /// <param name="State">Its health.</param>
-/// <param name="Reason">The error code if it fails or its server stopped it; null otherwise.</param>
+/// <param name="Reason">The error code if it fails, is empty, or its server stopped it; null otherwise.</param>
 /// <param name="Registered">When it was registered.</param>
 [GenerateSerializer, Immutable, Alias("source-view")]
 public sealed partial record SourceView(
@@ -93,6 +93,9 @@ public sealed partial record SourceView(
 {
     /// <summary>The <see cref="Reason"/> of a source that was stopped for giving readers' comments.</summary>
     public const string CommentsCode = "source.only_comments";
+
+    /// <summary>The <see cref="Reason"/> of a source that is silent because its feed has no items.</summary>
+    public const string EmptyCode = "feed.no_items";
 
     /// <summary>True to import whole posts with their photos from WordPress, although its feed has summaries.</summary>
     [Id(0)]

@@ -198,6 +198,7 @@ internal sealed partial class IntakeGrain(
                     HasLostPicture = item.HasLostPicture,
                     Photos = item.Photos,
                     Reading = item.Reading,
+                    LacksPictures = item.LacksPictures,
                 },
                 cancellation
             );

@@ -17,7 +17,11 @@ internal sealed record PictureOwner(PolledSource Source, string Key, bool TakesN
 /// <summary>The result of copying a picture.</summary>
 /// <param name="Copy">Null if none of its URLs gave a photo that the update may show.</param>
 /// <param name="IsInterrupted">True if a later attempt may succeed.</param>
-internal sealed record CopyResult(CopiedPicture? Copy, bool IsInterrupted);
+internal sealed record CopyResult(CopiedPicture? Copy, bool IsInterrupted)
+{
+    /// <summary>True if the website may show a photo that has no copy. False for an icon or a broken link.</summary>
+    public bool IsMissing { get; init; }
+}
 
 /// <summary>
 /// Copies a picture of imported news. Picture URLs on Facebook expire, and loading them from there would reveal the
@@ -50,12 +54,13 @@ internal sealed class PictureCopier(
     }
 
     /// <summary>Copies the first of some URLs that gives a photo.</summary>
-    public async Task<CopyResult> CopyFirst(PictureOwner owner, IEnumerable<string> urls, CancellationToken deadline)
+    public async Task<CopyResult> CopyFirst(PictureOwner owner, ImmutableArray<string> urls, CancellationToken deadline)
     {
         // A source on this machine, as in tests, gets no pictures from elsewhere.
         var isLoopback = new Uri(owner.Source.Settings.Address).IsLoopback;
         var candidates = encode is null ? [] : urls.Where(it => new Uri(it).IsLoopback || !isLoopback);
         var isInterrupted = false;
+        var urlsWithoutPhoto = 0;
         try
         {
             foreach (var url in candidates.Take(PolledPictures.MaxCandidates))
@@ -68,8 +73,11 @@ internal sealed class PictureCopier(
                 if (files is [.., { Width: >= MinWidth }])
                 {
                     var stored = await Store(owner, files);
-                    return new(stored is { } id ? new(id, PictureUrlDigest.Compute(url)) : null, IsInterrupted: false);
+                    CopiedPicture? copy = stored is { } id ? new(id, PictureUrlDigest.Compute(url)) : null;
+                    return new(copy, IsInterrupted: false) { IsMissing = copy is null };
                 }
+
+                urlsWithoutPhoto += !files.IsEmpty || IsBrokenOrDrawing(fetched) ? 1 : 0;
             }
         }
         catch (OperationCanceledException) when (deadline.IsCancellationRequested)
@@ -77,7 +85,7 @@ internal sealed class PictureCopier(
             isInterrupted = true;
         }
 
-        return new(Copy: null, isInterrupted);
+        return new(Copy: null, isInterrupted) { IsMissing = urls.IsEmpty || urlsWithoutPhoto < urls.Length };
     }
 
     /// <summary>Gives a copy its original's alternative text, unless staff have written their own.</summary>
@@ -104,6 +112,15 @@ internal sealed class PictureCopier(
             AltDigest = DigestOfAlt(alt),
         };
     }
+
+    private static bool IsBrokenOrDrawing(FetchResult fetched) =>
+        fetched switch
+        {
+            FetchResult.Gone => true,
+            FetchResult.Failed failed => failed.Failure == FetchFailure.NotFound,
+            FetchResult.Content content => content.ContentType?.Contains("svg", StringComparison.Ordinal) == true,
+            _ => false,
+        };
 
     /// <summary>Empty for none, and for the name of the file, which WordPress can fill in.</summary>
     private static string UsableAltOf(HtmlFigure figure)

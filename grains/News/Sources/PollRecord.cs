@@ -60,6 +60,15 @@ internal sealed record PollRecord
     /// <summary>False until a whole feed has shown that it has no comments, and whether it is WordPress's.</summary>
     public bool IsClassified { get; init; }
 
+    /// <summary>False until a whole feed has been searched for parts that its website hides.</summary>
+    public bool IsScreened { get; init; }
+
+    /// <summary>True if the feed had no items at all.</summary>
+    public bool IsEmpty { get; init; }
+
+    /// <summary>True if the poll could not download some picture, and a later one may.</summary>
+    public bool HasWaitingPictures { get; init; }
+
     /// <summary>Null unless its website is WordPress.</summary>
     public WordPressRecord? WordPress { get; init; }
 
@@ -71,6 +80,9 @@ internal sealed record PollRecord
 
     public ImmutableArray<SourceFlaw> Flaws { get; init; } = [];
     public ImmutableArray<DroppedItem> Dropped { get; init; } = [];
+
+    /// <summary>The record for a poll that reads the feed, also if that has not changed.</summary>
+    public PollRecord WithoutValidators() => this with { ETag = null, LastModified = null, Digest = null };
 
     /// <summary>The record for a poll that lists the posts of a WordPress site, although that is not due.</summary>
     public PollRecord WithListingDue() =>

@@ -30,6 +30,10 @@ internal sealed record PolledPictures(ImmutableArray<string> UrlDigests)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasLostPicture { get; init; }
 
+    /// <summary>True if the download was interrupted, so that the next poll tries again.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsWaiting { get; init; }
+
     /// <summary>The record of an item that has none yet.</summary>
     public static PolledPictures Of(ImmutableArray<string> urls) =>
         new([.. urls.Take(MaxCandidates).Select(PictureUrlDigest.Compute)]) { HasLostPicture = urls.IsEmpty };
@@ -46,6 +50,6 @@ internal sealed record PolledPictures(ImmutableArray<string> UrlDigests)
 
         var lacksCopy = Copy is null && !IsCopyUnknown;
         var hasNewCandidate = digests.Take(MaxCandidates).Except(UrlDigests).Any();
-        return lacksCopy && hasNewCandidate ? Of(urls) with { HasLostPicture = HasLostPicture } : this;
+        return lacksCopy && (hasNewCandidate || IsWaiting) ? Of(urls) with { HasLostPicture = HasLostPicture } : this;
     }
 }

@@ -166,7 +166,8 @@ internal sealed record Source
             { FailureCode: { } code } => State == SourceState.Failing && Reason == code
                 ? null
                 : new SourceFailing(code),
-            { SilentSince: { } last } => State == SourceState.Silent ? null : new SourceSilent(last),
+            { IsEmpty: true } => Reason == SourceView.EmptyCode ? null : new SourceSilent(LastItem: null),
+            { SilentSince: { } last } => State == SourceState.Silent && Reason is null ? null : new SourceSilent(last),
             _ => State == SourceState.Healthy ? null : new SourceHealthy(),
         };
 
@@ -186,6 +187,7 @@ internal sealed record Source
             SourceResumed => this with { State = SourceState.Unread, Reason = null },
             SourceHealthy => this with { State = SourceState.Healthy, Reason = null },
             SourceFailing failing => this with { State = SourceState.Failing, Reason = failing.Code },
+            SourceSilent { LastItem: null } => this with { State = SourceState.Silent, Reason = SourceView.EmptyCode },
             SourceSilent => this with { State = SourceState.Silent, Reason = null },
             SourceRemoved => this with { State = SourceState.Unknown, Reason = null },
             SourcePostsListed listed => this with { Review = (Review ?? PostReview.None).WithListed(listed.Updates) },
@@ -268,6 +270,9 @@ internal sealed record PollOutcome(
     /// hour, longer than a restart.
     /// </summary>
     public const int FailuresThatCount = 3;
+
+    /// <summary>True if the feed was read, and has no items.</summary>
+    public bool IsEmpty { get; init; }
 
     /// <summary>All posts about which staff decide; null if this poll has not looked for any.</summary>
     public ImmutableArray<UpdateId>? PostsToReview { get; init; }

@@ -31,6 +31,7 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
             SourceStopped stopped => $"stopped the source {id} ({stopped.Code})",
             SourceResumed => $"resumed the source {id}",
             SourceFailing failing => $"could not read the source {id} ({failing.Code})",
+            SourceSilent { LastItem: null } => $"noted that the source {id} has no items",
             SourceSilent => $"noted that the source {id} has been silent for longer than usual",
             SourceHealthy => $"found the source {id} working again",
             SourceRemoved => $"removed the source {id}",
@@ -100,7 +101,7 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
             [
                 SourceNotices.InsertStatement("source.failing", applied.After.Centre, applied.Id, null, applied.At),
             ],
-            SourceSilent =>
+            SourceSilent when applied.Before.State != SourceState.Silent =>
             [
                 SourceNotices.InsertStatement("source.silent", applied.After.Centre, applied.Id, null, applied.At),
             ],

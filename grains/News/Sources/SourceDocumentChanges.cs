@@ -141,7 +141,9 @@ internal sealed record SourceDocumentChanges(
         };
 
     private static string TitleAndTextOf(CleanItem item) =>
-        item.PlainBody.Length == 0 || item.PlainBody == item.Title ? item.Title : $"{item.Title}\n{item.PlainBody}";
+        item.PlainBody.Length == 0 || item.PlainBody == item.KeyTitle
+            ? item.KeyTitle
+            : $"{item.KeyTitle}\n{item.PlainBody}";
 
     /// <summary>
     /// Finds repeated items without a permanent id, such as a post that a program has found under two URLs.

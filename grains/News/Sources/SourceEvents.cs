@@ -36,9 +36,9 @@ internal sealed record SourceResumed : SourceEvent;
 /// <summary>Several polls in a row have failed.</summary>
 internal sealed record SourceFailing(string Code) : SourceEvent;
 
-/// <summary>It has had no new items for much longer than usual.</summary>
-/// <param name="LastItem">When its newest item was published.</param>
-internal sealed record SourceSilent(DateTimeOffset LastItem) : SourceEvent;
+/// <summary>It has had no new items for much longer than usual, or has none at all.</summary>
+/// <param name="LastItem">When its newest item was published; null if the feed is empty.</param>
+internal sealed record SourceSilent(DateTimeOffset? LastItem) : SourceEvent;
 
 /// <summary>It works: for the first time, or again.</summary>
 internal sealed record SourceHealthy : SourceEvent;

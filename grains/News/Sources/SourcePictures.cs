@@ -1,4 +1,5 @@
 using NetworkBackend.Intake;
+using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Sources.WordPress;
 using NetworkBackend.Updates;
@@ -7,7 +8,8 @@ namespace NetworkBackend.Sources;
 
 /// <summary>
 /// Adds pictures to the items of a poll: all photos of a post from WordPress's API, and the leading one of any other.
-/// Other sources get no more, because nothing tells when a photo leaves one of their older posts.
+/// Other sources get no more, because nothing tells when a photo leaves one of their older posts. An item that
+/// lacks pictures is marked, so that readers are told.
 /// </summary>
 internal sealed class SourcePictures(PictureCopier copier) : ISingleton
 {
@@ -19,7 +21,7 @@ internal sealed class SourcePictures(PictureCopier copier) : ISingleton
     {
         if (poll.NewOrChangedItems.IsEmpty)
         {
-            return poll;
+            return poll with { NextPollRecord = poll.NextPollRecord with { HasWaitingPictures = false } };
         }
 
         using CancellationTokenSource deadline = new(timeout);
@@ -30,11 +32,16 @@ internal sealed class SourcePictures(PictureCopier copier) : ISingleton
                     : AddLeadingPicture(source, poll, item, deadline.Token)
             )
         );
+        var isInterrupted = results.Any(it => it.IsInterrupted);
+        var nextRecord = results.Aggregate(poll.NextPollRecord, (record, it) => it.AddTo(record));
+
+        // After a second attempt without any progress, the usual interval is soon enough.
+        var isStuck = poll.NextPollRecord.HasWaitingPictures && !results.Any(it => it.HasNewCopies);
         return poll with
         {
             NewOrChangedItems = [.. results.Select(it => it.Item)],
-            NextPollRecord = results.Aggregate(poll.NextPollRecord, (record, it) => it.AddTo(record)),
-            IsUnfinished = poll.IsUnfinished || results.Any(it => it.IsUnfinished),
+            NextPollRecord = nextRecord with { HasWaitingPictures = isInterrupted },
+            IsUnfinished = poll.IsUnfinished || (isInterrupted && !isStuck),
         };
     }
 
@@ -55,26 +62,39 @@ internal sealed class SourcePictures(PictureCopier copier) : ISingleton
 
         if (urls.IsEmpty && recorded?.Copy is null)
         {
-            return new(item with { HasLostPicture = recorded?.HasLostPicture ?? false });
+            bool? lacksPictures = clean.PictureUrls.IsEmpty ? false : null;
+            return new(item with { HasLostPicture = recorded?.HasLostPicture ?? false, LacksPictures = lacksPictures });
         }
 
         var owner = await copier.FindOwner(source, key);
         var pictures = recorded ?? PolledPictures.Of(urls);
-        var copy = urls.IsEmpty ? pictures.Copy : (await copier.CopyFirst(owner, urls, deadline)).Copy;
-        if (copy is null)
+        var result = urls.IsEmpty
+            ? new CopyResult(pictures.Copy, IsInterrupted: false)
+            : await copier.CopyFirst(owner, urls, deadline);
+        if (result.Copy is not { } copy)
         {
-            return new(item with { HasLostPicture = pictures.HasLostPicture })
+            return new(item with { HasLostPicture = pictures.HasLostPicture, LacksPictures = result.IsMissing })
             {
-                Leading = pictures with { Copy = null },
+                Leading = pictures with { Copy = null, IsWaiting = result.IsInterrupted },
+                IsInterrupted = result.IsInterrupted,
             };
         }
 
         var figure = clean.Figures.FirstOrDefault(it => PictureUrlDigest.Compute(it.Url) == copy.UrlDigest);
         var described = await copier.Describe(owner, copy, figure);
-        return new(item with { Photos = [new ImportedPhoto(copy.Id, figure?.Caption ?? "")] })
+        ImportedPhoto photo = new(copy.Id, figure?.Caption ?? "");
+        return new(item with { Photos = [photo], LacksPictures = HasPhotosAfter(copy, clean) })
         {
             Leading = pictures with { Copy = described },
+            HasNewCopies = !urls.IsEmpty,
         };
+    }
+
+    /// <summary>The pictures before the leading one were tried, and gave no photo.</summary>
+    private static bool HasPhotosAfter(CopiedPicture leading, CleanItem item)
+    {
+        var fromLeading = item.PhotoUrls.SkipWhile(it => PictureUrlDigest.Compute(it) != leading.UrlDigest);
+        return fromLeading.DistinctBy(WantedPhoto.DigestOf).Skip(1).Any();
     }
 
     /// <summary>A post that lacks a photo after a time-out is read again, and keeps the copies that it has.</summary>
@@ -91,12 +111,20 @@ internal sealed class SourcePictures(PictureCopier copier) : ISingleton
         var owner = await copier.FindOwner(source, key);
         List<(CopiedPicture Copy, ImportedPhoto Photo)> photos = [];
         var isInterrupted = false;
-        foreach (var wanted in poll.PhotosByKey[key].TakeWhile(_ => photos.Count < UpdatePicture.Most))
+        var lacksPictures = false;
+        foreach (var wanted in poll.PhotosByKey[key])
         {
+            if (photos.Count == UpdatePicture.Most)
+            {
+                lacksPictures = true;
+                break;
+            }
+
             var result = earlierCopies.FirstOrDefault(it => it.UrlDigest == wanted.UrlDigest) is { } earlier
                 ? new CopyResult(earlier, IsInterrupted: false)
                 : await copier.CopyFirst(owner, wanted.Urls, deadline);
             isInterrupted |= result.IsInterrupted;
+            lacksPictures |= result.IsMissing && wanted.Figure?.IsIcon != true;
             if (result.Copy is { } copy)
             {
                 var described = await copier.Describe(owner, copy with { UrlDigest = wanted.UrlDigest }, wanted.Figure);
@@ -106,13 +134,12 @@ internal sealed class SourcePictures(PictureCopier copier) : ISingleton
         }
 
         ImmutableArray<CopiedPicture> copies = [.. photos.Select(it => it.Copy)];
-        var hasNewCopies = copies.Select(it => it.Id).Except(earlierCopies.Select(it => it.Id)).Any();
-        return new(item with { Photos = [.. photos.Select(it => it.Photo).DistinctBy(it => it.Id)] })
+        ImmutableArray<ImportedPhoto> arrived = [.. photos.Select(it => it.Photo).DistinctBy(it => it.Id)];
+        return new(item with { Photos = arrived, LacksPictures = lacksPictures })
         {
             Post = post with { Photos = copies, Stamp = isInterrupted ? null : post.Stamp },
-
-            // Without progress, the next day is soon enough.
-            IsUnfinished = isInterrupted && hasNewCopies,
+            IsInterrupted = isInterrupted,
+            HasNewCopies = copies.Select(it => it.Id).Except(earlierCopies.Select(it => it.Id)).Any(),
         };
     }
 
@@ -123,7 +150,9 @@ internal sealed class SourcePictures(PictureCopier copier) : ISingleton
 
         public FollowedPost? Post { get; init; }
 
-        public bool IsUnfinished { get; init; }
+        public bool IsInterrupted { get; init; }
+
+        public bool HasNewCopies { get; init; }
 
         public PollRecord AddTo(PollRecord record)
         {

@@ -25,6 +25,9 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     private const string CommentsDetail =
         "The feed has readers' comments, which are not imported. Change the URL to that of the website's posts.";
 
+    private const string NoItemsDetail =
+        "The feed has no items. If the website has news, change the URL to the feed of the page that lists them.";
+
     private const string GoneDetail =
         "The server says that the feed is gone (410). If it has moved, change the URL. Send stopped: false to resume the source.";
 
@@ -44,8 +47,8 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         var knownRecord = DropOutdatedValidators(settings, before);
         if (knownRecord.WordPress?.IsDue(now) == true)
         {
-            // WordPress's validators stay the same when a post is taken away.
-            knownRecord = knownRecord with { ETag = null, LastModified = null };
+            // WordPress's validators stay the same when a post is taken away, and a post may need the feed's text.
+            knownRecord = knownRecord.WithoutValidators();
         }
 
         var result = await fetcher.Fetch(
@@ -104,17 +107,20 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     }
 
     /// <summary>
-    /// The last result without its validators, if they belong to another URL or an earlier release recorded too little.
+    /// The last result without its validators, if they belong to another URL, an earlier release recorded too little,
+    /// or a picture is still to be downloaded.
     /// </summary>
-    private static PollRecord DropOutdatedValidators(SourceSettings settings, PollRecord before) =>
-        before.Address == settings.Address && before is { Pictures: not null, IsClassified: true }
-            ? before
-            : before with
-            {
-                ETag = null,
-                LastModified = null,
-                Digest = null,
-            };
+    private static PollRecord DropOutdatedValidators(SourceSettings settings, PollRecord before)
+    {
+        if (!before.IsScreened)
+        {
+            return before.WithoutValidators().WithListingDue();
+        }
+
+        var hasAllPictures = before.Pictures?.Values.All(it => !it.IsWaiting) == true;
+        var areValid = before.Address == settings.Address && before.IsClassified && hasAllPictures;
+        return areValid ? before : before.WithoutValidators();
+    }
 
     /// <summary>
     /// Reads a document that a hub has delivered. The validators of the source itself stay unchanged.
@@ -216,6 +222,12 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             flaws = flaws.Append(new(FlawCodes.DateShared, Detail));
         }
 
+        var isEmpty = document.Items.IsEmpty && (isWhole || before.IsEmpty);
+        if (isEmpty)
+        {
+            flaws = flaws.Prepend(new(SourceView.EmptyCode, NoItemsDetail));
+        }
+
         var dropped = clean
             .DroppedItems.Concat(items.RepeatedItems)
             .Select(it => new DroppedItem(it.Link, it.DropCode));
@@ -228,6 +240,8 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             Items = items.DigestsByKey,
             Pictures = items.PicturesByKey,
             IsClassified = isWhole || before.IsClassified,
+            IsScreened = isWhole || before.IsScreened,
+            IsEmpty = isEmpty,
             GivesSummaries = GivesSummaries(document) ?? before.GivesSummaries,
             Language = document.Language,
         };
@@ -238,6 +252,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             NewOrChangedItems = items.NewOrChangedItems,
             PictureUrlsByKey = items.PictureUrlsByKey,
             CleanItemsByKey = items.CleanItemsByKey,
+            FeedItems = document.Items,
         };
     }
 
@@ -279,11 +294,11 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             times.Length > 0 && PublishingInterval.IsUnusuallySilent(times[0], usual, now)
                 ? times[0]
                 : (DateTimeOffset?)null;
-        return new(
-            new PollOutcome(FailureCode: null, 0, IsGone: false, result.MovedTo?.AbsoluteUri, silentSince),
-            record,
-            []
-        );
+        PollOutcome outcome = new(FailureCode: null, 0, IsGone: false, result.MovedTo?.AbsoluteUri, silentSince)
+        {
+            IsEmpty = after.IsEmpty,
+        };
+        return new(outcome, record, []);
     }
 
     private static SourcePollResult FailedPollResult(
@@ -339,6 +354,9 @@ internal sealed record SourcePollResult(
 
     /// <inheritdoc cref="SourceDocumentChanges.CleanItemsByKey"/>
     public ImmutableDictionary<string, CleanItem> CleanItemsByKey { get; init; } = [];
+
+    /// <summary>All items as the feed has them; empty if it has not changed.</summary>
+    public ImmutableArray<FeedItem> FeedItems { get; init; } = [];
 
     /// <summary>The photos of the items that get all of theirs, by first key.</summary>
     public ImmutableDictionary<string, ImmutableArray<WantedPhoto>> PhotosByKey { get; init; } = [];

@@ -263,6 +263,7 @@ internal sealed partial record Update
             },
             UpdateReinstated reinstated => WithReinstatement(reinstated.At),
             OriginalChanged changed => With(changed),
+            OriginalPicturesCounted counted => this with { LacksPictures = counted.HasMore },
             OriginalLinkErased erased => With(erased),
             SimilarUpdatesFound found => this with { SimilarToReview = SimilarToReview.AddRange(found.Updates) },
             SimilarUpdatesReviewed reviewed => this with

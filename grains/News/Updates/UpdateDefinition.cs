@@ -37,7 +37,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public ImmutableArray<string> EditEventTypes { get; } = ["update.drafted", "update.edited", "update.revised"];
 
-    public int SnapshotFormatVersion => 16;
+    public int SnapshotFormatVersion => 17;
 
     public Update With(Update state, UpdateEvent change) => state.With(change);
 
@@ -80,6 +80,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             WriterChanged { Writer: PostWriter.Mirror } => $"let the update {id} follow the mirror of its website",
             WriterChanged => $"let the update {id} follow the WordPress import",
             OriginalChanged => $"recorded a change of the original of the update {id}",
+            OriginalPicturesCounted { HasMore: true } => $"noted that the update {id} lacks pictures of its original",
+            OriginalPicturesCounted => $"noted that the update {id} has the pictures of its original",
             OriginalLinkErased => $"erased the link to the original of the update {id}",
             SimilarUpdatesFound found =>
                 $"found what was erased from the update {id} in {AuditActorText.JoinWithAnd(found.Updates)}",

@@ -25,6 +25,7 @@ namespace NetworkBackend.Updates;
 [JsonDerivedType(typeof(WriterChanged), "update.writer_changed")]
 [JsonDerivedType(typeof(UpdateReinstated), "update.reinstated")]
 [JsonDerivedType(typeof(OriginalChanged), "update.original_changed")]
+[JsonDerivedType(typeof(OriginalPicturesCounted), "update.pictures_counted")]
 [JsonDerivedType(typeof(OriginalLinkErased), "update.link_erased")]
 [JsonDerivedType(typeof(SimilarUpdatesFound), "update.similar_found")]
 [JsonDerivedType(typeof(SimilarUpdatesReviewed), "update.similar_reviewed")]

@@ -50,7 +50,9 @@ internal static class UpdateViews
             Reason: reason,
             Full: isFull,
             Source: update.CopiedFrom,
-            Imported: update.ImportOrigin is { } origin ? new(origin.Source, link) : null,
+            Imported: update.ImportOrigin is { } origin
+                ? new(origin.Source, link) { HasMorePictures = update.PointsToMorePictures }
+                : null,
             MergedInto: update.MergedInto
         )
         {

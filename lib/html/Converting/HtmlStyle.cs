@@ -6,13 +6,28 @@ namespace NetworkBackend.Html.Converting;
 /// <summary>Detects the meaning of an element's style.</summary>
 internal static class HtmlStyle
 {
+    private const string Headings = "h1, h2, h3, h4, h5, h6";
+
     public static bool IsHidden(IElement element) =>
         TakesNoSpace(element)
         || HasStyle(element, "visibility:hidden")
-        || element.ClassList.Contains("screen-reader-text");
+        || element.ClassList.Contains("screen-reader-text")
+        || IsHiddenOnDesktops(element)
+        || IsIconOfButton(element);
 
+    /// <summary>The value <c>until-found</c> is for the closed panel of an accordion, which readers can open.</summary>
     public static bool TakesNoSpace(IElement element) =>
-        element.HasAttribute("hidden") || HasStyle(element, "display:none");
+        element.GetAttribute("hidden") is not (null or "until-found") || HasStyle(element, "display:none");
+
+    /// <summary>
+    /// True for a section that Elementor or WPBakery hides. It is hidden everywhere, or repeats another for phones.
+    /// </summary>
+    public static bool IsHiddenOnDesktops(IElement element) =>
+        element.ClassList.Contains("elementor-hidden-desktop") || element.ClassList.Contains("vc_hidden-lg");
+
+    /// <summary>True for the button that opens a panel of an accordion. Its words are that panel's heading.</summary>
+    public static bool IsHeadingButton(IElement element) =>
+        element.LocalName == "button" && element.ParentElement?.Matches(Headings) == true;
 
     /// <summary>True for struck-out text, which is no longer valid.</summary>
     public static bool IsStruckOut(IElement element) =>
@@ -57,6 +72,9 @@ internal static class HtmlStyle
                 ) + 1
             );
     }
+
+    private static bool IsIconOfButton(IElement element) =>
+        element.GetAttribute("aria-hidden") == "true" && element.ParentElement?.LocalName == "button";
 
     private static int? ParseLevel(string? text) =>
         byte.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;

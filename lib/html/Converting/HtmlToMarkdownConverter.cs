@@ -88,6 +88,10 @@ internal sealed partial class HtmlToMarkdownConverter
 
     public void AppendBlocksFrom(INode body) => WriteChildren(body, 0);
 
+    private static bool IsReadable(IElement element) =>
+        (!nothingToRead.Contains(element.LocalName) || HtmlStyle.IsHeadingButton(element))
+        && !HtmlStyle.IsHidden(element);
+
     private void WriteNode(INode node, int depth)
     {
         switch (node)
@@ -98,7 +102,7 @@ internal sealed partial class HtmlToMarkdownConverter
             case IElement element when depth >= MaxDepth:
                 WriteText(element.TextContent);
                 break;
-            case IElement element when !nothingToRead.Contains(element.LocalName) && !HtmlStyle.IsHidden(element):
+            case IElement element when IsReadable(element):
                 var outer = _shift;
                 _shift = HtmlStyle.SupOrSubTagName(element) ?? outer;
                 WriteWithStrikethrough(element, depth);

@@ -117,10 +117,12 @@ internal sealed partial class GoldenStory
             );
         static string Item(string id, string title, string text) =>
             $"<item><guid isPermaLink=\"false\">{id}</guid><title>{title}</title><link>https://havang.example.org/{id}</link><pubDate>Mon, 01 Sep 2025 10:00:00 GMT</pubDate><description>{text}</description></item>";
+        elsewhere.SetAnswer("/leder.jpg", "403 Forbidden");
+        var photo = $"&lt;img src='{elsewhere.At("/leder.jpg")}'&gt;";
         Serve(
             "/site",
             Item("a1", "Kafékveld på fredag", "Vi åpner kjøkkenet klokka 18 og lager mat sammen."),
-            Item("a2", "Ny daglig leder", "Styret har ansatt en ny leder fra 1. oktober.")
+            Item("a2", "Ny daglig leder", $"Styret har ansatt en ny leder fra 1. oktober. {photo}")
         );
         Serve("/copy", Item("b1", "Kafékveld på fredag", "Vi åpner kjøkkenet klokka 18 og lager mat sammen."));
 

@@ -78,7 +78,7 @@ public class EventsInARestore
         source: registered changed moved resumed failing silent healthy posts_listed posts_kept
         sync: begun finished
         update: drafted centres_invited answers_read published schedule_missed external_id_assigned reinstated
-        update: merged draft_restored writer_changed original_changed similar_found similar_reviewed
+        update: merged draft_restored writer_changed original_changed similar_found similar_reviewed pictures_counted
         webhook: registered changed enabled
         """;
 

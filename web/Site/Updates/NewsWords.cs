@@ -28,6 +28,7 @@ internal static class NewsWords
             "Det er ingen nyheter her ennå.", "Det er ingen nyheiter her enno.", "There is no news yet."];
         public string Changed => words["endret", "endra", "updated"];
         public string FirstPublishedAt => words["Først publisert hos", "Først publisert hos", "First published at"];
+        public string MorePicturesAt(string host) => words[$"Se flere bilder hos {host}", $"Sjå fleire bilete hos {host}", $"See more pictures at {host}"];
         public string PlainLanguage => words["Lettlest", "Lettlese", "Easy-read Norwegian"];
         public string OrdinaryLanguage => words["Vanlig tekst", "Vanleg tekst", "Standard text"];
         public string Topics => words["Temaer", "Tema", "Topics"];

@@ -64,6 +64,9 @@ public sealed record ShownUpdate(
     /// <summary>The listed activity from whose minutes it was made.</summary>
     public ActivityId? ActivityOfSourceMinutes { get; init; }
 
+    /// <summary>True if its original has more pictures.</summary>
+    public bool HasMorePictures { get; init; }
+
     /// <summary>The networks that it belongs to.</summary>
     public ImmutableArray<NetworkId> Networks { get; init; } = [];
 }
@@ -214,6 +217,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             )
             {
                 Networks = update.Networks,
+                HasMorePictures = update.HasMorePictures,
                 ActivityOfSourceMinutes = update.MadeFrom,
                 Recommendations = recommendations?.Value,
             }

@@ -76,4 +76,8 @@ public sealed partial record PublicUpdate(
     /// <summary>The activity from whose minutes it was made, while that is listed.</summary>
     [Id(0)]
     public ActivityId? MadeFrom { get; init; }
+
+    /// <summary>True if its original has more pictures.</summary>
+    [Id(1)]
+    public bool HasMorePictures { get; init; }
 }

@@ -6,7 +6,12 @@ namespace NetworkBackend.Updates;
 /// <summary>The origin of an imported update.</summary>
 /// <param name="Link">Its original URL; null in lists, or if it has none.</param>
 [GenerateSerializer, Immutable, Alias("update-import")]
-public sealed partial record UpdateImport(SourceId Source, string? Link);
+public sealed partial record UpdateImport(SourceId Source, string? Link)
+{
+    /// <summary>True if readers find more pictures at the link; false in lists.</summary>
+    [Id(0)]
+    public bool HasMorePictures { get; init; }
+}
 
 /// <summary>The current content of an item in an external source.</summary>
 /// <param name="Owner">The centre that the source belongs to.</param>
@@ -53,6 +58,10 @@ public sealed partial record ImportedNews(
     /// <summary>How its text was read.</summary>
     [Id(5)]
     public ItemReading Reading { get; init; } = ItemReading.Whole;
+
+    /// <summary>True if it has more pictures than were copied; null if that was not looked at.</summary>
+    [Id(6)]
+    public bool? LacksPictures { get; init; }
 }
 
 /// <summary>The copy of a photo in an external source.</summary>

@@ -9,8 +9,10 @@ namespace NetworkBackend.Feeds.Syndication;
 internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries storedEntries, AnnouncementSources sources)
     : ISingleton
 {
-    private const string Details = """
+    private const string Details = $"""
         SELECT u.networks AS networks, u.material AS material,
+          EXISTS (SELECT 1 FROM update_label l
+            WHERE l.update_id = u.id AND l.kind = '{UpdateLabels.MorePictures}') AS more_pictures,
           (SELECT c.profile FROM centre_row c WHERE c.id = u.owner) AS profile,
           (SELECT j.payload FROM journal j WHERE j.stream = 'update/u:' || u.id AND j.version = 1) AS drafted
         FROM update_row u WHERE u.id = @p0 AND u.audience = 'public'
@@ -36,7 +38,10 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
                 ? ImmutableDictionary<OrganisationId, string>.Empty.Add(owner, name)
                 : await ReadOrganisationNames(row.Entry.Centres, cancellation);
         var isAnnouncement = row.Entry.Announces is not null;
-        PublicUpdate foundUpdate = new(AddNames(row, names), details.Networks, details.IsMaterial, isAnnouncement);
+        PublicUpdate foundUpdate = new(AddNames(row, names), details.Networks, details.IsMaterial, isAnnouncement)
+        {
+            HasMorePictures = details.HasMorePictures,
+        };
         if (details.QuotedMinutesSource is { } source && await sources.IsActivityListed(source.Activity, cancellation))
         {
             return foundUpdate with { MadeFrom = source.Activity };
@@ -252,6 +257,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     private sealed record UpdateDetails(
         ImmutableArray<NetworkId> Networks,
         bool IsMaterial,
+        bool HasMorePictures,
         Provenance? QuotedMinutesSource,
         string? CentreName
     )
@@ -260,6 +266,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             new(
                 Networks: JournalJson.Read<ImmutableArray<NetworkId>>(row.Text("networks")),
                 IsMaterial: row.TextOrNull("material") is not null,
+                HasMorePictures: row.Bool("more_pictures"),
                 QuotedMinutesSource: JournalJson.Read<DraftSource>(row.TextOrNull("drafted") ?? "{}").Source,
                 CentreName: row.TextOrNull("profile") is { } profile
                     ? JournalJson.Read<ProfileName>(profile).Name

@@ -113,7 +113,10 @@ internal sealed class FeedFinder(SourceFetcher fetcher, TimeProvider clock) : IS
         {
             var newest = Feed with { Items = [.. Feed.Items.Take(MaxTitles)] };
             var items = FeedCleaner.Clean(newest, Feed.Title ?? "", language: "nb").Items;
-            return new(Address.AbsoluteUri, Feed.Title, [.. items.Select(it => it.Title)], needsConfirmation);
+            ImmutableArray<string> titles = [.. items.Select(it => it.Title)];
+
+            // With Squarespace, each page links to a feed of its own, and only the page of news has items there.
+            return new(Address.AbsoluteUri, Feed.Title, titles, needsConfirmation || titles.IsEmpty);
         }
     }
 }

@@ -53,7 +53,7 @@ internal static partial class ItemKeys
     {
         var twice = items
             .GroupBy(it => it.Id)
-            .Where(it => it.Select(one => one.Url ?? one.Title).Distinct().Count() > 1)
+            .Where(it => it.Select(one => one.Url ?? one.KeyTitle).Distinct().Count() > 1)
             .Select(it => it.Key)
             .OfType<string>()
             .ToHashSet();
@@ -97,7 +97,9 @@ internal static partial class ItemKeys
         [
             .. items
                 .GroupBy(it => IdentifyingAddressOf(it.Url))
-                .Where(it => it.Select(one => one.Id ?? $"{one.Title}\n{NormalisedTextOf(one)}").Distinct().Count() > 1)
+                .Where(it =>
+                    it.Select(one => one.Id ?? $"{one.KeyTitle}\n{NormalisedTextOf(one)}").Distinct().Count() > 1
+                )
                 .Select(it => it.Key)
                 .OfType<string>(),
         ];
@@ -125,14 +127,14 @@ internal static partial class ItemKeys
                 KeyKind.Said,
                 isNamed || wording.Length == 0
                     ? null
-                    : $"{Fingerprint.Normalise(item.Title)}\n{wording}\n{item.Published:O}"
+                    : $"{Fingerprint.Normalise(item.KeyTitle)}\n{wording}\n{item.Published:O}"
             ),
             .. HashedKeyIfPresent(KeyKind.Text, text),
         ];
     }
 
     private static string NormalisedTextOf(CleanItem item) =>
-        Fingerprint.Normalise(item.PlainBody.Length == 0 ? item.Title : item.PlainBody);
+        Fingerprint.Normalise(item.PlainBody.Length == 0 ? item.KeyTitle : item.PlainBody);
 
     private static ImmutableArray<ItemKey> HashedKeyIfPresent(KeyKind kind, string? name) =>
         name is null ? [] : [new(kind, Digest.Of(name, 32))];

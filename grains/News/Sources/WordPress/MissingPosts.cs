@@ -7,7 +7,7 @@ namespace NetworkBackend.Sources.WordPress;
 internal sealed record MissingPost(UpdateId Update, long? Id);
 
 /// <summary>What happens to the posts that their website no longer lists.</summary>
-/// <param name="ToWithdraw">Those that are certainly gone.</param>
+/// <param name="ToWithdraw">Those for which the website answers 404.</param>
 /// <param name="ToReview">Those about which staff decide, or have decided.</param>
 internal sealed record MissingPosts(ImmutableArray<UpdateId> ToWithdraw, ImmutableArray<UpdateId> ToReview)
 {
@@ -26,18 +26,16 @@ internal sealed record MissingPosts(ImmutableArray<UpdateId> ToWithdraw, Immutab
         var vanished = missing.RemoveAll(it => review.Listed.Contains(it.Update));
         var withoutId = vanished.Count(it => it.Id is null);
         List<UpdateId> gone = [];
-        List<UpdateId> unconfirmed = [];
         foreach (var post in vanished)
         {
-            if (post.Id is { } id && !AreTooMany())
+            if (post.Id is { } id && !AreTooMany() && await isGone(id))
             {
-                var list = await isGone(id) ? gone : unconfirmed;
-                list.Add(post.Update);
+                gone.Add(post.Update);
             }
         }
 
         ImmutableArray<UpdateId> toWithdraw = AreTooMany() ? [] : [.. gone];
-        return new(toWithdraw, [.. missing.Select(it => it.Update).Except(toWithdraw).Except(unconfirmed)]);
+        return new(toWithdraw, [.. missing.Select(it => it.Update).Except(toWithdraw)]);
 
         bool AreTooMany() => gone.Count + withoutId > MaxWithdrawnAtOnce;
     }

@@ -24,7 +24,7 @@ internal sealed record PostComparison(
     PolledSource Source,
     SourcePollResult Poll,
     string Key,
-    WordPressPost? Listed,
+    ListedPost? Listed,
     ImportedPost? Imported
 )
 {
@@ -32,7 +32,10 @@ internal sealed record PostComparison(
     private readonly IncomingItem? _incoming = Poll.NewOrChangedItems.FirstOrDefault(it => it.Keys[0] == Key);
 
     /// <summary>True if the API must be asked for its text.</summary>
-    public bool NeedsReading => Listed is not null && (HasChangedInFeed || Known.Stamp != Listed.Stamp);
+    public bool NeedsReading => Listed is not null && (HasChanged || !Known.IsScreened);
+
+    /// <summary>True if the feed or the list has another version than the one that was last read.</summary>
+    public bool HasChanged => HasChangedInFeed || Known.Stamp != Listed?.Stamp;
 
     /// <summary>With <see cref="IncomingItem.Words"/>, the item is only read again after an upgrade.</summary>
     public bool HasChangedInFeed =>
@@ -52,15 +55,32 @@ internal sealed record PostComparison(
     /// <param name="original">The post as the API gave it; null if it was not read.</param>
     public PostChange Decide(WordPressPost? original)
     {
+        if (original is not null && !HasChanged && !NeedsCorrection(original))
+        {
+            // It was only read to be screened.
+            var unchanged = Decide(original: null);
+            return unchanged with { Record = unchanged.Record with { IsScreened = true } };
+        }
+
         var change = ChooseChange(original);
         var isWholePost = original is not null && change.Photos is not null;
+        var isCorrection = original is not null && NeedsCorrection(original);
         var isSavedSinceImport = Listed?.Modified > Imported?.Written;
         ItemReading reading = new(
             IsSummary: IsSummary && !isWholePost,
             WasSummary: Known is { IsSummary: true, Photos: null },
-            IsRepeated: !HasChangedInFeed && Known.Stamp is null && !isSavedSinceImport
+            IsRepeated: !HasChangedInFeed && Known.Stamp is null && !isSavedSinceImport && !isCorrection
         );
         return change.Item is null ? change : change with { Item = change.Item with { Reading = reading } };
+    }
+
+    /// <summary>True if an earlier release may have published more of the post than its website shows.</summary>
+    private bool NeedsCorrection(WordPressPost original)
+    {
+        var mayHaveTextOfApi = Known.Photos is not null || Known.IsSummary;
+        var taken = TakesWholePost ? original.Item : original.Item with { ContentHtml = null };
+        return !Known.IsScreened
+            && ((original.HasReplacedText && mayHaveTextOfApi) || VisiblePost.HasHiddenParts(taken));
     }
 
     private PostChange ChooseChange(WordPressPost? original)
@@ -76,6 +96,7 @@ internal sealed record PostComparison(
             Id = original.Id,
             Stamp = Listed?.Stamp,
             IsSummary = IsSummary,
+            IsScreened = true,
             IsProtectedInFeedOnly = isProtectedInFeed && !original.IsProtected,
         };
         if (original.IsProtected || isProtectedInFeed)
@@ -116,7 +137,7 @@ internal sealed record PostComparison(
         var featured = original.Featured;
         var post = original.Item with
         {
-            SummaryHtml = null,
+            SummaryHtml = original.Item.ContentHtml is null ? original.Item.SummaryHtml : null,
             Media = featured is null ? [] : [new(featured.Url, MediaType: null, Length: null, IsImage: true, null)],
         };
         if (Clean(post, isWholePost: true) is not { } clean)
@@ -143,10 +164,17 @@ internal sealed record PostComparison(
             return new(record);
         }
 
+        var item = ItemOf(summary);
+        if (!HasChanged && !hadPhotos)
+        {
+            // A correction keeps the picture that the feed gave it.
+            return new(withoutPhotos, item);
+        }
+
         // The feed's own summary stays. The item only brings back a post that was withdrawn.
         var followsFeed = IsInFeed && !hadPhotos && Known.Stamp is not null;
-        var item = ItemOf(summary);
-        return new(withoutPhotos, followsFeed ? item with { HasSameText = true } : item with { Photos = [] });
+        var withoutPictures = item with { Photos = [], LacksPictures = false };
+        return new(withoutPhotos, followsFeed ? item with { HasSameText = true } : withoutPictures);
     }
 
     private CleanItem? Clean(FeedItem post, bool isWholePost) =>

@@ -50,18 +50,29 @@ internal sealed partial record WantedPhoto(string UrlDigest, ImmutableArray<stri
     /// <summary>A small picture without a caption is an icon or a logo, however large its file is.</summary>
     private static string[] UrlsOf(HtmlFigure figure)
     {
-        var size = SizePattern().Match(figure.Url).Groups;
+        var inQuery = SizeParameterPattern().Match(figure.Url);
+        var size = (inQuery.Success ? inQuery : SizePattern().Match(figure.Url)).Groups;
         if (!size["width"].Success)
         {
             return [figure.Url];
         }
 
         var width = int.Parse(size["width"].ValueSpan, CultureInfo.InvariantCulture);
-        var height = int.Parse(size["height"].ValueSpan, CultureInfo.InvariantCulture);
+        var height = size["height"].Success ? int.Parse(size["height"].ValueSpan, CultureInfo.InvariantCulture) : 0;
         var isPhoto =
             figure.IsInGallery || figure.Caption is not null || Math.Max(width, height) >= PictureCopier.MinWidth;
-        return isPhoto && width < MinSharpWidth ? [SizePattern().Replace(figure.Url, ""), figure.Url] : [figure.Url];
+        return isPhoto && width < MinSharpWidth ? [RemoveSize(figure.Url), figure.Url] : [figure.Url];
     }
+
+    private static string RemoveSize(string url) =>
+        SizePattern().Replace(SizeParameterPattern().Replace(url, "").TrimEnd('?', '&'), "");
+
+    /// <summary>How Jetpack's CDN is asked for a size: by <c>resize</c>, <c>fit</c> or <c>w</c>.</summary>
+    [GeneratedRegex(
+        "(?<=[?&])(?:(?:resize|fit)=(?<width>[0-9]{1,5})(?:,|%2[cC])(?<height>[0-9]{1,5})"
+            + "|w=(?<width>[0-9]{1,5})(?:&h=(?<height>[0-9]{1,5}))?)(?:&|$)"
+    )]
+    private static partial Regex SizeParameterPattern();
 
     /// <summary>What WordPress adds to a file's name for each of its sizes.</summary>
     [GeneratedRegex(@"-(?:(?<width>[0-9]{1,5})x(?<height>[0-9]{1,5})|scaled)(?=\.[a-zA-Z]{3,4}(?:\?|$))")]

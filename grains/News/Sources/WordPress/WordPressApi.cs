@@ -1,5 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Sources.Fetching;
+using NetworkBackend.Sources.Reading;
 using NetworkBackend.Sources.Reading.Formats;
 
 namespace NetworkBackend.Sources.WordPress;
@@ -12,33 +13,41 @@ internal sealed class WordPressApi(SourceFetcher fetcher) : ISingleton
 
     private const int MaxPages = 100;
 
+    private const int MaxPosts = MaxPages * PageSize;
+
     /// <summary>Few enough whole posts to stay below the limit for a response.</summary>
     private const int PostsAtOnce = 10;
 
     /// <summary>WordPress embeds nothing without <c>_links</c>.</summary>
     private const string ListedFields = "id,guid,modified_gmt,featured_media,_links,_embedded";
 
-    /// <summary>The numbers, guids, times and featured images of all public posts, in any category.</summary>
+    /// <summary>Lists all public posts, in any category.</summary>
     /// <param name="api">The root of the API.</param>
     /// <returns>Null unless the list is complete.</returns>
-    public async Task<ImmutableArray<WordPressPost>?> ListAll(string api, CancellationToken deadline)
+    public async Task<ImmutableArray<ListedPost>?> ListAll(string api, SourceId source, CancellationToken deadline)
     {
-        List<WordPressPost> all = [];
-        for (var page = 0; page < MaxPages; page++)
+        Dictionary<long, ListedPost> all = [];
+        var offset = 0;
+        for (var page = 0; page < MaxPages && offset <= MaxPosts; page++)
         {
             // A page number beyond the end would be an error, while an offset gives an empty list.
-            var range = string.Create(CultureInfo.InvariantCulture, $"per_page={PageSize}&offset={all.Count}");
+            var range = string.Create(CultureInfo.InvariantCulture, $"per_page={PageSize}&offset={offset}");
             var query = $"{range}&orderby=id&order=asc&_fields={ListedFields}&_embed=wp:featuredmedia";
             if (await ReadPosts(api, query, deadline) is not { } posts)
             {
                 return null;
             }
 
-            all.AddRange(posts);
-            if (posts.Length < PageSize)
+            // A short page need not be the last, because a site can have a lower limit.
+            var unseen = posts.Where(it => !all.ContainsKey(it.Id)).ToList();
+            if (unseen.Count == 0)
             {
-                return [.. all];
+                // A full page comes again if the site ignores the offset.
+                return posts.Length < PageSize ? [.. all.Values] : null;
             }
+
+            unseen.ForEach(it => all[it.Id] = ListedPost.From(it, source));
+            offset += posts.Length;
         }
 
         return null;
@@ -59,6 +68,19 @@ internal sealed class WordPressApi(SourceFetcher fetcher) : ISingleton
         }
 
         return [.. read];
+    }
+
+    /// <summary>The feed that has only one post. WordPress has it for every post, however old.</summary>
+    /// <returns>Without items if the site has no such feed; null if a later attempt may succeed.</returns>
+    public async Task<ParsedFeed?> ReadFeedOfPost(string api, long id, DateTimeOffset now, CancellationToken deadline)
+    {
+        var address = string.Create(CultureInfo.InvariantCulture, $"{SiteOf(api)}?p={id}&feed=rss2&withoutcomments=1");
+        return await Fetch(address, "application/rss+xml", deadline) switch
+        {
+            FetchResult.Content feed => FeedReader.Read(feed.Body, feed.ContentType, feed.FinalAddress, now),
+            FetchResult.Failed { Failure.IsTemporary: true } => null,
+            _ => new ParsedFeed(),
+        };
     }
 
     /// <summary>

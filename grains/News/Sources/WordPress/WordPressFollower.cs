@@ -1,5 +1,4 @@
 using NetworkBackend.Sources.Reading.Formats;
-using NetworkBackend.Sources.Recognising;
 
 namespace NetworkBackend.Sources.WordPress;
 
@@ -34,10 +33,15 @@ internal sealed class WordPressFollower(WordPressApi api, ImportedPosts imported
         var listed = await ListByKey(source.Id, poll.NextPollRecord, deadline.Token);
         var imported = await importedPosts.List(source.Centre, source.Id, CancellationToken.None);
         var posts = Compare(source, poll, listed, imported);
-        var outdated = posts.Where(it => it.NeedsReading).OrderByDescending(it => it.HasChangedInFeed).ToList();
+        var outdated = posts
+            .Where(it => it.NeedsReading)
+            .OrderByDescending(it => it.HasChangedInFeed)
+            .ThenByDescending(it => it.HasChanged)
+            .ToList();
         var ids = outdated.Take(MaxReadPerPoll).Select(it => it.Listed!.Id).ToList();
-        var originals = await api.Read(site.Api, ids, deadline.Token);
-        var isOpen = listed is not null && (ids.Count == 0 || !originals.IsEmpty);
+        var stored = await api.Read(site.Api, ids, deadline.Token);
+        var originals = await ReplaceDoubtfulTexts(stored, poll, now, deadline.Token);
+        var isOpen = listed is not null && (ids.Count == 0 || originals.Count > 0);
         var changes = posts.ToDictionary(
             post => post.Key,
             post => post.Decide(originals.FirstOrDefault(it => it.Id == post.Listed?.Id))
@@ -59,21 +63,44 @@ internal sealed class WordPressFollower(WordPressApi api, ImportedPosts imported
         };
     }
 
+    /// <summary>Gives posts with raw shortcodes the text of a feed. One whose feed fails counts as unread.</summary>
+    private async Task<List<WordPressPost>> ReplaceDoubtfulTexts(
+        ImmutableArray<WordPressPost> stored,
+        SourcePollResult poll,
+        DateTimeOffset now,
+        CancellationToken deadline
+    )
+    {
+        List<WordPressPost> posts = [.. stored.Where(it => !RenderedPosts.IsTextInDoubt(it))];
+        foreach (var post in stored.Where(RenderedPosts.IsTextInDoubt))
+        {
+            if (poll.FeedItems.FirstOrDefault(it => it.Id == post.FeedId) is { } inFeed)
+            {
+                posts.Add(RenderedPosts.TakeTextFromFeed(post, inFeed));
+            }
+            else if (await api.ReadFeedOfPost(poll.NextPollRecord.WordPress!.Api, post.Id, now, deadline) is { } feed)
+            {
+                posts.Add(RenderedPosts.TakeTextFromFeed(post, feed.Items.FirstOrDefault(it => it.Id == post.FeedId)));
+            }
+        }
+
+        return posts;
+    }
+
     /// <summary>Null also if the list has none of the feed's items: then it is filtered, or is about others.</summary>
-    private async Task<Dictionary<string, WordPressPost>?> ListByKey(
+    private async Task<Dictionary<string, ListedPost>?> ListByKey(
         SourceId source,
         PollRecord record,
         CancellationToken deadline
     )
     {
-        if (await api.ListAll(record.WordPress!.Api, deadline) is not { } all)
+        if (await api.ListAll(record.WordPress!.Api, source, deadline) is not { } all)
         {
             return null;
         }
 
         // Plugins that copy posts can copy a guid too, and that identifies neither.
-        var listed = all.DistinctBy(it => it.Id)
-            .GroupBy(it => StoredKeyPrefixes.Guid + ItemKeys.DigestOfGuid(source.Value, it.FeedId))
+        var listed = all.GroupBy(it => it.Key)
             .Where(same => same.Count() == 1)
             .ToDictionary(same => same.Key, same => same.Single());
         var feedKeys = record.Items?.Keys.ToList() ?? [];
@@ -84,7 +111,7 @@ internal sealed class WordPressFollower(WordPressApi api, ImportedPosts imported
     private static List<PostComparison> Compare(
         PolledSource source,
         SourcePollResult poll,
-        Dictionary<string, WordPressPost>? listed,
+        Dictionary<string, ListedPost>? listed,
         ImmutableArray<ImportedPost> imported
     )
     {
@@ -130,7 +157,7 @@ internal sealed class WordPressFollower(WordPressApi api, ImportedPosts imported
     /// <summary>An item that only the feed has is of another type than posts, such as an event.</summary>
     private static ImmutableArray<MissingPost> FindMissing(
         PollRecord record,
-        Dictionary<string, WordPressPost> listed,
+        Dictionary<string, ListedPost> listed,
         ImmutableArray<ImportedPost> imported
     ) =>
         [

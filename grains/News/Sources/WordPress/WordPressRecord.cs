@@ -62,6 +62,10 @@ internal sealed record FollowedPost(long? Id, string? Stamp)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsProtectedInFeedOnly { get; init; }
 
+    /// <summary>False until it has been read by a release that leaves out raw shortcodes and hidden parts.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsScreened { get; init; }
+
     /// <summary>The copies of its photos; null if it has at most the one picture that the feed gave it.</summary>
     public ImmutableArray<CopiedPicture>? Photos { get; init; }
 

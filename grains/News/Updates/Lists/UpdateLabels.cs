@@ -15,6 +15,9 @@ internal static class UpdateLabels
     /// <summary>The kind of label that names the activity from whose minutes an update was made.</summary>
     public const string MadeFrom = "made-from";
 
+    /// <summary>The kind of label of an update whose original has more pictures.</summary>
+    public const string MorePictures = "more-pictures";
+
     /// <summary>
     /// The prefix for the kind of a label that a published update has lost. It says which selections the update has
     /// left.
@@ -98,6 +101,7 @@ internal static class UpdateLabels
     private static IEnumerable<(string Kind, string Value)> LabelsForPublic(Update update) =>
         [
             .. update.PublishingCentres.Select(it => (LabelCriterion.Centre, it.Value)),
+            .. update.PointsToMorePictures ? new[] { (MorePictures, "") } : [],
             .. update.PublishingMembers.Select(it => (LabelCriterion.Member, it.Value)),
             .. update.PublishingCentres.Skip(1).Take(1).Select(_ => (Joint, "")),
             ("party", update.Owner.Value),

@@ -13,6 +13,14 @@ namespace NetworkBackend.Updates;
 /// </remarks>
 internal sealed partial record Update
 {
+    /// <summary>True if its source has more pictures than were copied.</summary>
+    public bool LacksPictures { get; init; }
+
+    /// <summary>True if readers are sent to the original for more pictures. Not once staff have removed one.</summary>
+    [JsonIgnore]
+    public bool PointsToMorePictures =>
+        LacksPictures && ImportOrigin?.LinkHash is not null && !ImportedPictures.IsDeclined;
+
     /// <summary>True while the update returns when its website removes the password.</summary>
     [JsonIgnore]
     public bool AwaitsPasswordRemoval => IsWithdrawnForPassword && !UnredactedTexts.IsEmpty;
@@ -61,7 +69,9 @@ internal sealed partial record Update
     {
         if (State == UpdateState.Unknown)
         {
-            return news.IsProtected ? Decision.AlreadySo : CreateFromSource(news, from, hashes, now);
+            return news.IsProtected
+                ? Decision.AlreadySo
+                : CreateFromSource(news, from, hashes, now).Then(_ => CountPictures(news.LacksPictures));
         }
 
         if (!Follows(news) || HasEnded || UnredactedTexts.IsEmpty)
@@ -76,7 +86,8 @@ internal sealed partial record Update
 
         var origin = IsLinkErased ? new ImportedFrom(from.Source, LinkHash: null, from.Said) : from;
         return ReturnWithOriginal(now)
-            .Then(events => With(events).ReviseFromSource(news, origin, hashes, hasErasedPicture, now));
+            .Then(events => With(events).ReviseFromSource(news, origin, hashes, hasErasedPicture, now))
+            .Then(_ => CountPictures(hasErasedPicture || ImportedPictures.IsDeclined ? false : news.LacksPictures));
     }
 
     /// <summary>
@@ -129,6 +140,11 @@ internal sealed partial record Update
 
     private bool Follows(ImportedNews news) =>
         ImportOrigin is not null && (news.Source == ImportOrigin.Source || news.InPlaceOf == ImportOrigin.Source);
+
+    private Decision<UpdateEvent> CountPictures(bool? lacksPictures) =>
+        lacksPictures is { } hasMore && hasMore != LacksPictures
+            ? new OriginalPicturesCounted(hasMore)
+            : Decision.AlreadySo;
 
     /// <summary>An update that was hidden when its original left still has to be compared.</summary>
     private Decision<UpdateEvent> ReturnWithOriginal(DateTimeOffset now)

@@ -8,6 +8,9 @@ namespace NetworkBackend.Updates;
 internal sealed record OriginalChanged(PostWriter Writer, ContentHashes Said, bool? IsSummary, bool? WasSummary)
     : UpdateEvent;
 
+/// <summary>The original has more pictures than have arrived, or no longer has. This is no revision.</summary>
+internal sealed record OriginalPicturesCounted(bool HasMore) : UpdateEvent;
+
 /// <summary>The update no longer links to its original, and takes no link from a source or a mirror again.</summary>
 /// <param name="Attached">The hash of its <see cref="Attachments"/> from now on; null for none.</param>
 internal sealed record OriginalLinkErased(string? Attached) : UpdateEvent;

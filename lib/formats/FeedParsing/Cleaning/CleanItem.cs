@@ -28,6 +28,14 @@ internal sealed record CleanItem(
     string OriginalItemDigest = ""
 )
 {
+    /// <summary>
+    /// Its title before a sentence was completed or a notice removed. Stored keys are derived from it.
+    /// </summary>
+    public string KeyTitle { get; init; } = Title;
+
+    /// <summary>Those of <see cref="PictureUrls"/> that are neither small icons nor previews of another.</summary>
+    public ImmutableArray<string> PhotoUrls { get; init; } = [];
+
     /// <summary>Its sound and films, as in podcasts.</summary>
     public ImmutableArray<MediaLink> MediaLinks { get; init; } = [];
 

@@ -10,9 +10,6 @@ namespace NetworkBackend.Sources.Cleaning;
 /// </summary>
 internal static partial class FeedBoilerplate
 {
-    /// <summary>In characters. A longer text is never only a placeholder.</summary>
-    private const int MaxPlaceholderLength = 400;
-
     /// <summary>The maximum number of additions that are removed from one text.</summary>
     private const int MaxEndings = 10;
 
@@ -89,10 +86,6 @@ internal static partial class FeedBoilerplate
 
         return isExcerpt;
     }
-
-    /// <summary>True for a text that only says that the content is not available.</summary>
-    public static bool IsUnavailableContentNotice(string plain) =>
-        plain.Length < MaxPlaceholderLength && UnavailableContentPattern().IsMatch(plain);
 
     private static bool IsFetchRssLink(string? href) =>
         Uri.TryCreate(href, UriKind.Absolute, out var uri)
@@ -249,11 +242,4 @@ internal static partial class FeedBoilerplate
 
     [GeneratedRegex(@"(?:^|[.!?…:;»""”)\]\uD800-\uDFFF]|\.\.\.)\s*$")]
     private static partial Regex SentenceEndPattern();
-
-    [GeneratedRegex(
-        "it's\\s+usually\\s+because\\s+the\\s+owner\\s+only\\s+shared\\s+it\\s+with\\s+a\\s+small\\s+group|^(?:This\\s+content\\s+isn't\\s+available|Dette\\s+innholdet\\s+er\\s+ikke\\s+tilgjengelig|Dette\\s+innhaldet\\s+er\\s+ikkje\\s+tilgjengeleg)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
-        1000
-    )]
-    private static partial Regex UnavailableContentPattern();
 }

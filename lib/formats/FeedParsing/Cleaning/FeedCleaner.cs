@@ -47,12 +47,13 @@ internal static partial class FeedCleaner
     }
 
     private static (CleanItem? Item, DroppedFeedItem? Dropped) Clean(
-        FeedItem item,
+        FeedItem original,
         string centre,
         string language,
         bool isWholePost
     )
     {
+        var item = VisiblePost.RemoveHiddenParts(original);
         var baseUrl = Uri.TryCreate(item.BaseUrl, UriKind.Absolute, out var given) ? given : null;
         var text = CleanText.FromHtml(item.ContentHtml, baseUrl, item.Url);
         var html = text.IsEmpty ? $"{item.ContentHtml}{item.SummaryHtml}" : item.ContentHtml!;
@@ -72,7 +73,7 @@ internal static partial class FeedCleaner
             .Distinct()
             .ToImmutableArray();
         var link = LinkCleaner.RemoveTracking(item.Url);
-        if (FeedBoilerplate.IsUnavailableContentNotice(text.Plain))
+        if (UnavailableContentNotice.IsAllOf(text.Plain))
         {
             return (null, new(link, DropCodes.Placeholder));
         }
@@ -102,11 +103,12 @@ internal static partial class FeedCleaner
 
         // The keys of an item come from its plain text, so that stays as it was, and without the mark.
         var markdown = text.IsExcerpt ? ExcerptMark.AppendTo(arranged.Markdown) : arranged.Markdown;
+        var figures = FiguresOf(html, baseUrl, arranged);
         var body = (text.IsEmpty ? arranged : arranged.WithLinkedAltTextsOnly()) with { Markdown = markdown };
         return (
             new(
                 Id: item.Id,
-                Title: TypedLinks.RemoveReaders(title),
+                Title: TypedLinks.RemoveReaders(HeadlineOf(item, title, plain)),
                 MarkdownBody: Enclosures.AppendLinks(body.MarkdownWithAltTexts(title), files),
                 PlainBody: text.Plain,
                 Url: link,
@@ -114,17 +116,39 @@ internal static partial class FeedCleaner
                 Language: item.Language,
                 AuthorNames: item.AuthorNames,
                 PictureUrls: pictures,
-                OriginalItemDigest: PolledItemDigests.OriginalDigestOf(item)
+                OriginalItemDigest: PolledItemDigests.OriginalDigestOf(original)
             )
             {
+                KeyTitle = TypedLinks.RemoveReaders(title),
+                PhotoUrls = PhotoUrlsOf(item, figures),
                 MediaLinks = media,
                 IsProtected = IsBehindPassword(item, text.Plain),
-                Figures = FiguresOf(html, baseUrl, arranged),
+                Figures = figures,
                 IsSummary = text.IsExcerpt || item is { ContentHtml: null, SummaryHtml: not null },
             },
             null
         );
     }
+
+    /// <summary>A generated title is a whole sentence of the centre's own words.</summary>
+    private static string HeadlineOf(FeedItem item, string title, string plain)
+    {
+        if (!HasGeneratedTitle(item))
+        {
+            return title;
+        }
+
+        var ownWords = UnavailableContentNotice.RemoveFrom(plain);
+        var ownTitle = UnavailableContentNotice.RemoveFrom(title);
+        var headline = ownTitle == title ? title : FeedItemTitles.ChooseTitle(given: null, ownWords, isMade: true);
+        return FeedItemTitles.CompleteSentence(headline ?? title, ownWords);
+    }
+
+    /// <summary>An attached picture usually repeats one in the text, and one without a type is a preview.</summary>
+    private static ImmutableArray<string> PhotoUrlsOf(FeedItem item, ImmutableArray<HtmlFigure> figures) =>
+        figures.IsEmpty
+            ? [.. item.Media.Where(it => it is { IsImage: true, MediaType: not null }).Select(it => it.Url)]
+            : [.. figures.Where(it => !it.IsIcon).Select(it => it.Url)];
 
     /// <summary>The pictures that readers see. A caption that is too long has stayed in the text.</summary>
     private static ImmutableArray<HtmlFigure> FiguresOf(string html, Uri? baseUrl, CleanText text)

@@ -42,6 +42,30 @@ internal static partial class FeedItemTitles
         return isMeaningful ? Truncate(title, MaxGivenLength) : null;
     }
 
+    /// <summary>
+    /// Completes a generated title that ends within a sentence of the text. Programs end it at the first full stop,
+    /// also at that of a date or an abbreviation.
+    /// </summary>
+    /// <param name="text">The text, with one line for each block.</param>
+    public static string CompleteSentence(string title, string text)
+    {
+        var beginning = text[..Math.Min(text.Length, 2 * MaxGivenLength)];
+        var lines = string.Join('\n', beginning.Split('\n').Select(CollapseWhiteSpace).Where(it => it.Length > 0));
+        var oneLine = lines.Replace('\n', ' ');
+        if (title is [.., '!' or '?'] || !oneLine.StartsWith(title, StringComparison.Ordinal))
+        {
+            return title;
+        }
+
+        var end = FindSentenceEnd(lines, title.Length);
+        if (!HasLetterOrDigit(lines[title.Length..end]))
+        {
+            return title;
+        }
+
+        return end <= MaxGeneratedLength ? oneLine[..end] : FirstSentence(text, MaxGeneratedLength);
+    }
+
     /// <summary>A title for pictures without a text.</summary>
     public static string TitleForPictureOnlyItem(string centre, DateTimeOffset? published, string language)
     {
@@ -79,6 +103,15 @@ internal static partial class FeedItemTitles
 
         return isMade
             || (beginning.Length > stem.Length && char.IsLetter(stem[^1]) && char.IsLetter(beginning[stem.Length]));
+    }
+
+    /// <summary>The end of the first sentence or line that does not end before a position.</summary>
+    private static int FindSentenceEnd(string lines, int position)
+    {
+        var lineBreak = lines.IndexOf('\n', position);
+        var text = lineBreak < 0 ? lines : lines[..lineBreak];
+        var ends = SentenceEndPattern().Matches(text).Select(it => it.Index + it.Length);
+        return ends.FirstOrDefault(end => end >= position && !AbbreviationPattern().IsMatch(text[..end]), text.Length);
     }
 
     /// <summary>The first sentence, shortened if necessary.</summary>

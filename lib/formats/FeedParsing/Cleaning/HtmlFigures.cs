@@ -13,11 +13,17 @@ internal sealed record HtmlFigure(string Url, string? Alt, string? Caption)
 {
     /// <summary>True in a gallery, where also a small picture is a photo.</summary>
     public bool IsInGallery { get; init; }
+
+    /// <summary>True if the HTML gives it the size of an icon.</summary>
+    public bool IsIcon { get; init; }
 }
 
 /// <summary>Finds the captions of pictures, and takes them out of the text.</summary>
 internal static class HtmlFigures
 {
+    /// <summary>In pixels.</summary>
+    private const int MaxIconWidth = 64;
+
     private const string Frames = "figure, .wp-caption, .gallery-item";
     private const string Captions = "figcaption, .wp-caption-text, .gallery-caption";
     private const string Galleries = ".gallery, .wp-block-gallery";
@@ -88,6 +94,7 @@ internal static class HtmlFigures
                 HtmlFigure figure = new(address, alt, caption is null ? null : ToSingleLinePlainText(caption))
                 {
                     IsInGallery = image.Closest(Galleries) is not null,
+                    IsIcon = int.TryParse(image.GetAttribute("width"), out var width) && width <= MaxIconWidth,
                 };
                 yield return (figure, caption);
             }

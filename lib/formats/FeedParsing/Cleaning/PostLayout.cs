@@ -10,9 +10,6 @@ namespace NetworkBackend.Sources.Cleaning;
 /// <param name="BaseUrl">The base URL of relative links.</param>
 internal sealed partial record PostLayout(string? Title, string? Url, Uri? BaseUrl)
 {
-    /// <summary>These list other people's words, which would stay here after the website has dropped them.</summary>
-    private const string Lists = ".wp-block-rss, .wp-block-latest-comments";
-
     /// <summary>
     /// True for a post from WordPress's API. All its photos arrive, and it has no advertisements that a feed has added.
     /// </summary>
@@ -23,15 +20,13 @@ internal sealed partial record PostLayout(string? Title, string? Url, Uri? BaseU
 
     /// <summary>False if <see cref="ApplyTo"/> would change nothing, which saves a second conversion.</summary>
     public bool MayChange(string html, CleanText text) =>
-        ArrangedMarkupPattern().IsMatch(html) || IsTitle(text.Plain.Split('\n', 2)[0]);
+        ArrangedMarkupPattern().IsMatch(html)
+        || IsTitle(text.Plain.Split('\n', 2)[0])
+        || UnavailableContentNotice.IsIn(text.Plain);
 
     public void ApplyTo(IElement body)
     {
-        foreach (var list in body.QuerySelectorAll(Lists))
-        {
-            list.Remove();
-        }
-
+        UnavailableContentNotice.RemoveFrom(body);
         HtmlFigures.RemoveCaptions(body, keepsGalleryCaptions: IsWholePost);
         UnlinkAttachmentPages(body);
         RemoveDownloadButtons(body);

@@ -16,18 +16,19 @@ internal static partial class PolledItemDigests
     /// <summary>
     /// The digest of the original item. Picture URLs are left out, because many change with each request.
     /// </summary>
-    public static string OriginalDigestOf(FeedItem item) =>
-        Digest.Of(
-            string.Join(
-                '\u0001',
-                item.Title,
-                item.Url,
-                item.Language,
-                WithoutPictureUrls(item.ContentHtml),
-                WithoutPictureUrls(item.SummaryHtml)
-            ),
-            DigestLength
+    /// <remarks>Earlier releases published hidden parts, so an item that has any must count as changed once.</remarks>
+    public static string OriginalDigestOf(FeedItem item)
+    {
+        var original = string.Join(
+            '\u0001',
+            item.Title,
+            item.Url,
+            item.Language,
+            WithoutPictureUrls(item.ContentHtml),
+            WithoutPictureUrls(item.SummaryHtml)
         );
+        return Digest.Of(VisiblePost.HasHiddenParts(item) ? $"{original}\u0001visible" : original, DigestLength);
+    }
 
     /// <summary>The stored digests of an item.</summary>
     /// <param name="language">The language of items that do not name theirs.</param>
@@ -65,7 +66,7 @@ internal static partial class PolledItemDigests
 
     private static string TextDigestOf(CleanItem item) =>
         Digest.Of(
-            $"{Fingerprint.Normalise(item.Title)}\n{Fingerprint.Normalise(item.PlainBody)}\n{item.Published:O}",
+            $"{Fingerprint.Normalise(item.KeyTitle)}\n{Fingerprint.Normalise(item.PlainBody)}\n{item.Published:O}",
             DigestLength
         );
 

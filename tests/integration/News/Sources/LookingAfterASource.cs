@@ -73,7 +73,7 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     public async Task a_redirect_to_another_sources_url_leaves_the_url_unchanged()
     {
         var source = await RegisterSource(Feed(""));
-        await RegisterSource(Feed(""), "/new");
+        await RegisterSource(Feed(Item("1", "Kafé", Story)), "/new");
         Elsewhere.SetAnswer("/feed", "301 Moved Permanently\nLocation: /new");
         Assert.Equal("healthy", (await PollSource(source)).Text("state"));
         Assert.Equal(Elsewhere.At("/feed").AbsoluteUri, (await Editor.Get($"/v1/sources/{source}")).Text("address"));

@@ -40,6 +40,11 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
 
         using var staff = await OpenSources();
         await staff.Press("Lagre adressen", ("ny-adresse", Elsewhere.At("/moved").AbsoluteUri));
+        if (isEmptyAtFirst)
+        {
+            await staff.Press("Bruk denne adressen");
+        }
+
         await staff.Press("Les nå");
         staff.Shows("Statusen til kilden er oppdatert.");
         Serve(moved, "/moved");

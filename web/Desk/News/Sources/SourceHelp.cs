@@ -16,9 +16,9 @@ internal static class SourceHelp
                 "Hente nyheiter frå ei anna nettside",
                 "Import news from another website"],
                 words[
-                    $"Lim inn adressen til forsiden eller til en kategori under **{words.News}**, **{words.Sources}**. Nye saker derfra kommer av seg selv.",
-                    $"Lim inn adressa til framsida eller til ein kategori under **{words.News}**, **{words.Sources}**. Nye saker derifrå kjem av seg sjølve.",
-                    $"Go to **{words.News}**, then **{words.Sources}**, and paste the address of the website’s front page or of a category. New posts will be imported automatically."],
+                    $"Lim inn adressen til forsiden, nyhetssiden eller en kategori under **{words.News}**, **{words.Sources}**. Nye saker derfra kommer av seg selv.",
+                    $"Lim inn adressa til framsida, nyheitssida eller ein kategori under **{words.News}**, **{words.Sources}**. Nye saker derifrå kjem av seg sjølve.",
+                    $"Go to **{words.News}**, then **{words.Sources}**, and paste the address of the website’s front page, its news page or a category. New posts will be imported automatically."],
                 words[
                     $"Vil dere lese dem først? Kryss av for **{words.HoldUpdates}**.",
                     $"Vil de lese dei først? Kryss av for **{words.HoldUpdates}**.",

@@ -60,7 +60,13 @@ internal static class SourceWords
             "The website is not responding as it should. Try saving its address again under ‘Change address’."];
         public string AreTheseYourNews => words[
             "Er dette nyhetene deres?", "Er dette nyheitene dykkar?", "Is this your news?"];
-        public string FeedIsEmpty => words["Det er ingen saker der ennå.", "Det er ingen saker der enno.", "There are no posts there yet."];
+        public string FeedIsEmpty => words[
+            "Vi finner ingen saker på denne adressen.", "Vi finn ingen saker på denne adressa.", "We found no posts at this address."];
+        public string UsePageOfNews => words[
+            "Har nettsiden nyheter? Bruk heller adressen til siden der de står, for eksempel «Aktuelt».",
+            "Har nettsida nyheiter? Bruk heller adressa til sida der dei står, til dømes «Aktuelt».",
+            "If the website has news, use the address of the page that lists it instead, such as ‘News’."];
+        public string UseThisAddress => words["Bruk denne adressen", "Bruk denne adressa", "Use this address"];
         public string OrUseACategory => words[
             "Alle nye saker derfra kommer i deres navn. Er bare noen av dem deres, limer dere heller inn adressen til kategorien.",
             "Alle nye saker derifrå kjem i dykkar namn. Er berre nokre av dei dykkar, limer de heller inn adressa til kategorien.",
@@ -122,6 +128,9 @@ internal static class SourceWords
                 "Only the newest posts follow corrections on the website. Correct older posts here too, and withdraw any post that is deleted or hidden there. "
                     + "Deleting only a photo’s file is not noticed."],
         };
+
+        /// <summary>The label of the button that answers the question about a feed.</summary>
+        public string ConfirmFeed(FoundFeed feed) => feed.NewestTitles.IsEmpty ? words.UseThisAddress : words.ImportThese;
 
         public string DescribeSourceState(SourceState state) => state switch
         {

@@ -36,6 +36,30 @@ public sealed class FindingAFeed(RunningGateway gateway) : NewsFromWordPress(gat
         Assert.Equal(["/feed/"], await ReadSourcePaths());
     }
 
+    [Theory, InlineData("/category/tom/"), InlineData("/category/tom/feed/")]
+    public async Task an_empty_feed_is_asked_about_and_works_only_once_it_has_a_post(string pasted)
+    {
+        const string Advice = "Bruk heller adressen til siden der de står";
+        ServePage("/category/tom/", "/category/tom/feed/");
+        Serve(Feed(""), "/category/tom/feed/");
+        using var staff = await Add(pasted);
+        staff.Shows(Advice);
+        Assert.Empty(await ReadSourcePaths());
+
+        await staff.Press("Bruk denne adressen");
+        await staff.Press("Les nå");
+        staff.Shows(Advice);
+        staff.ShowsNo("Virker");
+        var source = Assert.Single((await Editor.Get($"/v1/centres/{Centre}/sources")).Items);
+        Assert.Equal(("silent", "feed.no_items"), (TextOf(source, "state"), TextOf(source, "reason")));
+        Assert.Equal([WaitingTypes.Silent], await ReadTaskTypes());
+
+        Serve(Feed(Item("tur", "Tur", Story)), "/category/tom/feed/");
+        await staff.Press("Les nå");
+        staff.Shows("Virker");
+        Assert.Empty(await ReadTaskTypes());
+    }
+
     [Fact]
     public async Task a_confirmation_does_not_count_for_another_feed()
     {

@@ -15,8 +15,6 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
 
     private MockWordPress Site => field ??= new(Elsewhere);
 
-    private PollRecords Records => Gateway.Services.GetRequiredService<PollRecords>();
-
     [Fact]
     public async Task an_older_post_follows_a_correction_and_is_withdrawn_while_it_is_private()
     {
@@ -97,7 +95,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
     }
 
     [Fact]
-    public async Task an_unlisted_post_whose_page_opens_stays()
+    public async Task an_unlisted_post_whose_page_opens_goes_into_the_task()
     {
         var story = await ImportOlderPost();
         story.IsListed = false;
@@ -105,6 +103,36 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
         await Poll();
 
         await AssertPublic("Dugnad", "Min vei");
+        Assert.Equal([WaitingTypes.MissingPosts], await ReadTaskTypes());
+    }
+
+    [Theory, InlineData("301 Moved Permanently\r\nLocation: /?p=2"), InlineData("410 Gone")]
+    public async Task a_private_post_whose_address_does_not_answer_404_goes_into_the_task(string answer)
+    {
+        var story = await ImportOlderPost();
+        Site.MissingPage = answer;
+        story.IsPublic = false;
+
+        await Poll();
+        Assert.Equal([WaitingTypes.MissingPosts], await ReadTaskTypes());
+
+        using var staff = await OpenSources();
+        await staff.Press("Trekk tilbake");
+        await AssertPublic("Dugnad");
+    }
+
+    [Fact]
+    public async Task removals_follow_on_a_site_that_lists_few_posts_at_once()
+    {
+        Site.MaxPostsPerAnswer = 2;
+        var posts = Enumerable.Range(1, 5).Select(number => Site.Publish($"Sak {number}")).ToList();
+        await Import();
+        posts[3].IsPublic = false;
+
+        await Poll();
+
+        await AssertPublic("Sak 1", "Sak 2", "Sak 3", "Sak 5");
+        Assert.Empty(await ReadTaskTypes());
     }
 
     [Fact]
@@ -229,7 +257,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
     }
 
     [Fact]
-    public async Task an_idle_source_lists_its_posts_once_a_day_with_one_request_for_each_hundred()
+    public async Task an_idle_source_lists_its_posts_once_a_day_in_hundreds_until_a_page_is_empty()
     {
         foreach (var number in Enumerable.Range(1, 150))
         {
@@ -240,7 +268,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
         Assert.Equal(0, await CountApiRequestsOfScheduledPoll());
 
         await ChangeRecord(it => it with { WordPress = it.WordPress! with { Checked = yesterday } });
-        Assert.Equal(2, await CountApiRequestsOfScheduledPoll());
+        Assert.Equal(3, await CountApiRequestsOfScheduledPoll());
     }
 
     [Fact]
@@ -384,12 +412,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
 
     private Task<Reply> Poll() => PollSource(_source);
 
-    private async Task ChangeRecord(Func<PollRecord, PollRecord> change)
-    {
-        SourceId source = new(_source);
-        var changed = PollRecords.SaveStatement(source, change(await Records.Read(source, default)));
-        await Gateway.Services.GetRequiredService<IEventStore>().Write([changed], TestClock.Now, default);
-    }
+    private Task ChangeRecord(Func<PollRecord, PollRecord> change) => ChangePollRecord(_source, change);
 
     private async Task<int> CountApiRequestsOfScheduledPoll()
     {

@@ -1,4 +1,5 @@
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.Sources.WordPress;
 
@@ -182,6 +183,52 @@ public sealed class ImportingFromRealWordPress(RunningGateway gateway) : NewsFro
 
         Assert.Equal("Tordis forteller.", Body(await ReadUpdate("Tur")));
         Assert.Equal(["På toppen"], await ReadCaptions("Tur"));
+    }
+
+    [Theory, InlineData("/%postname%/"), InlineData("")]
+    public async Task a_page_builders_post_has_only_its_shown_rows_also_after_it_has_left_the_feed(string permalinks)
+    {
+        await using RealWordPress site = new();
+        await site.Start();
+        await site.Call("set_permalinks", permalinks);
+        var photo = (await site.Call("upload", "kafe"))[0].GetInt32();
+        var post = (await site.Call("publish", "Kafé", RowsWith("Vi åpner på mandag."))).GetInt32();
+        await site.Call("publish", "Vinterbrev", "<p>Her er nytt.</p><!-- wp:latest-posts /-->");
+        using var staff = await Add(site.Address);
+        await staff.Press("Les nå");
+        Assert.Equal("Vi åpner på mandag.", Body(await ReadUpdate("Kafé")));
+        Assert.Equal([""], await ReadCaptions("Kafé"));
+        Assert.Equal("Her er nytt.", Body(await ReadUpdate("Vinterbrev")));
+
+        await site.Call("update_option", "posts_per_rss", 1);
+        await site.Call("edit", post, new { post_content = RowsWith("Vi åpner på tirsdag.") });
+        await staff.Press("Les nå");
+
+        Assert.Equal("Vi åpner på tirsdag.", Body(await ReadUpdate("Kafé")));
+        Assert.Equal([""], await ReadCaptions("Kafé"));
+
+        string RowsWith(string text) =>
+            $"[vc_row][vc_column_text]{text}[/vc_column_text][vc_single_image image=\"{photo}\"][/vc_row]"
+            + "[vc_row disable_element=\"yes\"][vc_column_text]Tordis forteller.[/vc_column_text][/vc_row]";
+    }
+
+    [Theory, InlineData(301), InlineData(410)]
+    public async Task a_private_post_goes_into_the_task_where_missing_pages_do_not_answer_404(int status)
+    {
+        await using RealWordPress site = new();
+        await site.Start();
+        await site.Call("update_option", "missing_page_status", status);
+        var story = (await site.Call("publish", "Min vei", "Tordis forteller.")).GetInt32();
+        await site.Call("publish", "Dugnad", "Alle tok et tak.");
+        using var staff = await Add(site.Address);
+        await staff.Press("Les nå");
+
+        await site.Call("edit", story, new { post_status = "private" });
+        await staff.Press("Les nå");
+        Assert.Equal([WaitingTypes.MissingPosts], await ReadTaskTypes());
+
+        await staff.Press("Trekk tilbake");
+        await AssertPublic("Dugnad");
     }
 
     private async Task<Visitor> Add(string address, string? centre = null)

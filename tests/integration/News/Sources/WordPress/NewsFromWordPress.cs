@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Sources;
 using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Sources.WordPress;
@@ -33,6 +35,14 @@ public abstract class NewsFromWordPress(RunningGateway gateway) : NewsFromSource
         var tasks = await Editor.Get($"/v1/centres/{Centre}/waiting");
         var types = tasks.Items.Select(it => TextOf(it, "type"));
         return [.. types.Where(it => it.StartsWith("source.", StringComparison.Ordinal))];
+    }
+
+    private protected async Task ChangePollRecord(string id, Func<PollRecord, PollRecord> change)
+    {
+        SourceId source = new(id);
+        var record = await Gateway.Services.GetRequiredService<PollRecords>().Read(source, default);
+        var changed = PollRecords.SaveStatement(source, change(record));
+        await Gateway.Services.GetRequiredService<IEventStore>().Write([changed], TestClock.Now, default);
     }
 
     private protected async Task<Visitor> OpenSources(string? centre = null)

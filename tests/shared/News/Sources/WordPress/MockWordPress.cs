@@ -15,7 +15,11 @@ internal sealed class MockPost(int id, string title, string content)
 
     public string Title => title;
 
-    public string Content { get; private set; } = content;
+    /// <summary>Setting it does not save the post, as when a block shows something else.</summary>
+    public string Content { get; set; } = content;
+
+    /// <summary>The raw shortcodes that the API gives instead of <see cref="Content"/>; null for none.</summary>
+    public string? Shortcodes { get; set; }
 
     public DateTimeOffset Published { get; } = TestClock.Now.AddDays(-1).AddMinutes(id);
 
@@ -63,6 +67,11 @@ internal sealed class MockWordPress
 
     public bool GivesSummaries { get; set; }
 
+    /// <summary>The status and headers of the page of a post that is not public.</summary>
+    public string MissingPage { get; set; } = "404 Not Found";
+
+    public int MaxPostsPerAnswer { get; set; } = 100;
+
     public MockPost Publish(string title, string? content = null)
     {
         _posts.Add(new(_posts.Count + 1, title, content ?? $"<p>Dette er teksten til {title}.</p>"));
@@ -98,15 +107,24 @@ internal sealed class MockWordPress
             return ("200 OK", GivenFeeds.Rss(string.Concat(visible.Where(it => it.IsInFeed).Select(ToItem))));
         }
 
+        if (query["p"] is { } id)
+        {
+            var post = visible.Find(it => $"{it.Id}" == id);
+            return post is null
+                ? (MissingPage, "")
+                : ("200 OK", query["feed"] is null ? "" : GivenFeeds.Rss(ToItem(post)));
+        }
+
         if (address.AbsolutePath != "/wp-json/wp/v2/posts")
         {
-            return (visible.Exists(it => $"{it.Id}" == query["p"]) ? "200 OK" : "404 Not Found", "");
+            return ("404 Not Found", "");
         }
 
         var listed = visible
             .Where(it => it.IsListed && query["include"]?.Split(',').Contains($"{it.Id}") != false)
             .Skip(int.Parse(query["offset"] ?? "0", CultureInfo.InvariantCulture))
-            .Take(int.Parse(query["per_page"] ?? "10", CultureInfo.InvariantCulture));
+            .Take(int.Parse(query["per_page"] ?? "10", CultureInfo.InvariantCulture))
+            .Take(MaxPostsPerAnswer);
         return ApiFailure is null ? ("200 OK", JsonSerializer.Serialize(listed.Select(ToJson))) : (ApiFailure, "[]");
     }
 
@@ -130,7 +148,11 @@ internal sealed class MockWordPress
             link = LinkOf(post),
             modified_gmt = post.Modified.UtcDateTime.ToString("s", CultureInfo.InvariantCulture),
             title = new { rendered = post.Title },
-            content = new { rendered = post.HasPassword ? "" : post.Content, @protected = post.HasPassword },
+            content = new
+            {
+                rendered = post.HasPassword ? "" : post.Shortcodes ?? post.Content,
+                @protected = post.HasPassword,
+            },
             excerpt = new { rendered = $"<p>Sammendrag av {post.Title}.</p>" },
             featured_media = post.Featured is null ? 0 : 1000,
             _embedded = new Dictionary<string, object[]>
