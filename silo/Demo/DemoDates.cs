@@ -45,13 +45,19 @@ internal static class DemoDates
     /// Figures around the usual number, for the dates of a group since it began. Today's is left for the visitor to
     /// enter, except on 1 January, when the year would have none.
     /// </summary>
-    public static ImmutableArray<OfferingCount> CountsSinceStart(WeeklyTimes times, int usualPeople, DateOnly today)
+    public static ImmutableArray<OfferingCountChange> CountsSinceStart(
+        WeeklyTimes times,
+        int usualPeople,
+        DateOnly today
+    )
     {
         var last = today.DayOfYear == 1 ? today : today.AddDays(-1);
         var dates = times.ScheduledDaysBetween(times.From ?? today, last);
         return
         [
-            .. dates.Select((it, i) => new OfferingCount(it.Date, usualPeople + deviations[i % deviations.Length])),
+            .. dates.Select(
+                (it, i) => new OfferingCountChange(it.Date, usualPeople + deviations[i % deviations.Length])
+            ),
         ];
     }
 

@@ -20,8 +20,17 @@ internal static class ActivityApiRules
             [ActivityOperations.ChangeActivity],
             """
             Changes the fields that you send, and keeps the others. Even `profile`, which replaces the whole
-            description, keeps an omitted `tags`, `location`, `access`, `price` or `signUpUrl`. To move or cancel a
-            public activity, use [`POST …/shape`](/docs/activities#reshapeActivity) instead.
+            description, keeps an omitted `tags`, `location`, `access`, `price` or `signUpUrl`.
+
+            **Schedule and format.** One request can change `starts`, `ends`, `format` and `programme`. It affects
+            registrations as [`POST …/shape`](/docs/activities#reshapeActivity) does, and notifies each participant once.
+
+            - New times or a new format need a `reason` if participants are notified. The `reason` that you read and send
+              back does not count. A `reason` without new times, days, format or place is refused.
+            - `starts` alone moves an activity with its end and programme. On a course, it changes only the first day's start.
+            - With `starts` and `ends`, an omitted programme stays if it still fits. Otherwise it moves with the start.
+            - If you send only the `programme` of a course, its start and end follow.
+            - To cancel, postpone or resume an activity, use `POST …/shape`.
             """
         );
 
@@ -470,8 +479,9 @@ internal static class ActivityApiRules
         new(
             [ActivityOperations.HoldActivity],
             """
-            Marks the activity as `held`, and records the head count in `attended`. If you also recorded individual
-            attendance, the higher of the two numbers is used.
+            Marks the activity as `held`, and records the head count in `attended`. A mode that you omit keeps its
+            count. A count below the individually recorded attendance gets `409 activity.count_below_ticks`. If you
+            record more people later, their number is used.
 
             `askParticipants: true` asks five standard questions for 14 days, if at least three people attended, or five
             if the activity has a commissioner.

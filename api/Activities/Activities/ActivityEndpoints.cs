@@ -130,11 +130,15 @@ internal sealed class ActivityEndpoints : IEndpoints
         ActivityId id,
         Write<ActivityPatch> write,
         IGrainFactory grains,
-        CancellationToken cancellation
-    ) =>
-        RunCommandCheckingRevision(write, grains, (command, basedOn) =>
-            grains.Activity(id).Edit(command, basedOn, write.Body.ToChange(), cancellation)
+        HttpContext http
+    )
+    {
+        var isSentBack = RoundTrips.GetSentBackField(http, "id").ValueKind != JsonValueKind.Undefined;
+        var edit = write.Body.ToEdit() with { IsSentBack = isSentBack };
+        return RunCommandCheckingRevision(write, grains, (command, basedOn) =>
+            grains.Activity(id).EditAndReschedule(command, basedOn, edit, http.RequestAborted)
         );
+    }
 
     private static Task<ApiResult<ActivityResponse>> AcceptInvitation(
         ActivityId id,

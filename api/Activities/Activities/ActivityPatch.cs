@@ -3,6 +3,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Bodies;
+using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Weekly;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
@@ -13,6 +14,8 @@ namespace NetworkBackend.Api.Activities;
 /// A change to an activity, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.
 /// </summary>
 [TextsOf<ActivityProfile>]
+[FixedField("state", "use POST …/confirm, …/open, …/hold or …/report, or …/shape to cancel or postpone")]
+[FixedField("publish", "use POST …/confirm and POST …/open")]
 internal sealed partial record ActivityPatch : IMergePatch
 {
     public ActivityKind? Kind { get; init; }
@@ -76,6 +79,17 @@ internal sealed partial record ActivityPatch : IMergePatch
     /// </summary>
     public ProfileRecord? Profile { get; init; }
 
+    /// <summary>To add seats in person, send <c>pools.physical</c> too.</summary>
+    public ActivityFormat? Format { get; init; }
+
+    /// <summary>
+    /// Why the times, format, place or days change. Everybody can read it. New times or a new format need it if
+    /// participants are notified.
+    /// </summary>
+    [StringLength(ShapeChangeLimits.Reason, MinimumLength = 1)]
+    public string? Reason { get; init; }
+
+    /// <summary>The new start. Without <c>ends</c>, an activity that is no course keeps its duration.</summary>
     [TimeInNorway]
     public string? Starts { get; init; }
 
@@ -101,8 +115,7 @@ internal sealed partial record ActivityPatch : IMergePatch
     public ImmutableArray<OrganisationId>? InviteMembers { get; init; }
 
     /// <summary>
-    /// The new seats. After the confirmation this can only add seats. To reduce them, use
-    /// <c>POST /v1/activities/{id}/shape</c>.
+    /// The new seats. To take seats from people who have them, use <c>POST /v1/activities/{id}/shape</c>.
     /// </summary>
     public PoolsChange? Pools { get; init; }
 
@@ -148,7 +161,9 @@ internal sealed partial record ActivityPatch : IMergePatch
     /// </summary>
     public bool? PlaceCorrection { get; init; }
 
-    public ActivityChange ToChange() =>
+    public ActivityEdit ToEdit() => new(ToChange(), Format, Reason ?? "");
+
+    private ActivityChange ToChange() =>
         new(
             Profile?.ToProfile(),
             Starts is null && Ends is null && Period is null

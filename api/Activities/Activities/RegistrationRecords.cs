@@ -5,6 +5,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Persons;
 using NetworkBackend.Attention;
 using NetworkBackend.Persons;
@@ -216,6 +217,14 @@ internal sealed record RegistrationListRequest
 /// A correction to a registration that an organiser entered by name. Omitted fields stay the same, and empty strings
 /// clear a field.
 /// </summary>
+[FixedField("state", "use POST …/cancel, …/accept or …/attend")]
+[FixedField("mode", "use POST …/choose")]
+[FixedField("organisation", "use POST …/cancel, and register the person again")]
+[FixedField("shareOf", "use POST …/cancel, and register the person again")]
+[FixedField("person", "use POST …/cancel, and register the person again")]
+[FixedField("externalId", "use POST …/cancel, and register the person again")]
+[FixedField("again", "use POST …/registrations")]
+[FixedField("namesake", "use POST …/registrations")]
 internal sealed record RegistrationPatch : IMergePatch
 {
     [StringLength(RegistrantDetailsLimits.Name, MinimumLength = 1)]

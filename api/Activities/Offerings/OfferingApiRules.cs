@@ -52,8 +52,8 @@ internal static class OfferingApiRules
             `[]` removes them. A `PUT` cannot change `id`, `owner` and `state`, and ignores `changed`, `years` and
             `came`. `PATCH` changes single fields; an empty string removes a text, `from` or `until`.
 
-            A change that omits `tags` keeps them. It also keeps an omitted `location`, unless the new town or address
-            is not that of the centre's premises.
+            A change that omits `audience`, `networks` or `tags` keeps them. It also keeps an omitted `location`, unless
+            the new town or address is not that of the centre's premises.
 
             Suppose that you moved one Tuesday to 19:00, and then move the whole offering to Wednesdays. That Tuesday no
             longer takes place. Nor does a date that you added, if it falls outside the offering's new period (`from` to
@@ -68,13 +68,13 @@ internal static class OfferingApiRules
             """
             Changes one date of an offering, and leaves the other weeks as they are.
 
-            - To cancel one date, or give it other times: `PUT …/dates/2027-03-08` with `reason` to cancel it, or with
-              the new `times`.
+            - To cancel one date, or give it other times: `PUT …/dates/2027-03-08` with the new `times`. A `reason`
+              without `times` cancels it, and so does `times: []`.
             - To hold the offering although the centre is closed that day: `PUT …/dates/2027-03-08` with
               `despiteClosing: true`. Add `times` if they differ from the usual ones.
-            - To return a date to the usual schedule: `DELETE …/dates/2027-03-08`. This also removes that date's
-              attendance count.
+            - To return a date to the usual schedule: `DELETE …/dates/2027-03-08`. Its attendance count stays.
             - To record how many people came: `PUT …/dates/2027-03-08` with the number in `came`, and no other field.
+              `came: null` changes nothing, and `DELETE …/dates/2027-03-08/came` removes the count.
 
             The server does not record who comes to an offering. If you cancel or change a single date, the server
             deletes that change and its reason a month after the date.

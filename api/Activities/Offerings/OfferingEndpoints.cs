@@ -48,6 +48,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         group
             .MapDelete("/{id}/dates/{date}", RestoreDateToUsualSchedule)
             .WithOperation(OfferingOperations.DeleteOfferingDate);
+        group.MapDelete("/{id}/dates/{date}/came", RemoveCount).WithOperation(OfferingOperations.DeleteOfferingCount);
     }
 
     private static async Task<ApiResult<ListResponse<OfferingResponse>>> List(
@@ -112,12 +113,12 @@ internal sealed class OfferingEndpoints : IEndpoints
     {
         var id = write.DeriveId<OfferingId>("off");
         var body = write.Body;
-        if (body is { Audience: Audience.Public, ShownIn: null, Networks.IsEmpty: false })
+        if (body is { Audience: not Audience.Members, ShownIn: null, Networks: { IsEmpty: false } networks })
         {
             // Earlier releases ignored the field here, so a network that the centre is not in must not fail the
             // request.
             var permitted = await grains.NetworkQueries.OpenTo(body.Owner, cancellation);
-            body = body with { ShownIn = [.. body.Networks.Intersect(permitted)] };
+            body = body with { ShownIn = [.. networks.Intersect(permitted)] };
         }
 
         var created = await ValidateDatesAndSave(body, () =>
@@ -164,10 +165,23 @@ internal sealed class OfferingEndpoints : IEndpoints
             return GatewayProblems.Shape.WithErrors([new(field, [error])]);
         }
 
-        return await ValidateDatesAndSave(body, () =>
-            body.Exceptions is null
-                ? offering.ChangeSeries(command, body.ToFacts(), cancellation)
-                : offering.Change(command, body.ToFacts(), cancellation)
+        return await MergePatches.ApplyAsPut(
+            command,
+            () => offering.Get(command.By, cancellation),
+            OfferingResponse.Of,
+            (Command conditional, OfferingChange current) =>
+            {
+                var complete = body with
+                {
+                    Audience = body.Audience ?? current.Audience,
+                    Networks = body.Networks ?? current.Networks,
+                };
+                return ValidateDatesAndSave(complete, () =>
+                    complete.Exceptions is null
+                        ? offering.ChangeSeries(conditional, complete.ToFacts(), cancellation)
+                        : offering.Change(conditional, complete.ToFacts(), cancellation)
+                );
+            }
         );
     }
 
@@ -181,10 +195,15 @@ internal sealed class OfferingEndpoints : IEndpoints
             write.Command,
             () => grains.Offering(id).Get(write.Command.By, cancellation),
             OfferingResponse.Of,
-            (Command command, OfferingChange current) =>
+            async (Command command, OfferingChange current) =>
             {
                 var body = write.Body.ApplyTo(current) with { Checked = write.Body.Checked };
-                return ValidateDatesAndSave(body, () =>
+                if (write.Body.CheckNetworksAreUsed(body, current) is { } problem)
+                {
+                    return (ApiResult<OfferingResponse>)problem;
+                }
+
+                return await ValidateDatesAndSave(body, () =>
                     grains.Offering(id).Correct(command, body.ToFacts(), cancellation)
                 );
             }
@@ -254,21 +273,40 @@ internal sealed class OfferingEndpoints : IEndpoints
             return noSuchDay;
         }
 
-        if (write.Body.Came is not { } people)
-        {
-            var changed = await grains
-                .Offering(id)
-                .ChangeDate(write.Command, write.Body.ToWeeklyException(day), cancellation);
-            return changed.ToResult(OfferingResponse.Of);
-        }
-
-        if (!write.Body.IsOnlyAttendanceCount)
+        var body = write.Body;
+        if (body is { Came: not null, IsOnlyAttendanceCount: false })
         {
             return countAlone;
         }
 
-        var counted = await grains.Offering(id).Count(write.Command, day, people, cancellation);
-        return counted.ToResult(OfferingResponse.Of);
+        var offering = grains.Offering(id);
+        var outcome = (body.Came, body.ToWeeklyException(day), body.DespiteClosing) switch
+        {
+            ({ } people, _, _) => offering.Count(write.Command, day, people, cancellation),
+            (_, { } exception, _) => offering.ChangeDate(write.Command, exception, cancellation),
+            (_, _, false) => offering.GoOn(write.Command, [day], goesOn: false, cancellation),
+
+            // Nothing changes, but the caller's role and precondition are checked as for a count.
+            _ => offering.CountDays(write.Command, [], cancellation),
+        };
+        return (await outcome).ToResult(OfferingResponse.Of);
+    }
+
+    private static async Task<ApiResult<OfferingResponse>> RemoveCount(
+        OfferingId id,
+        string date,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
+    {
+        if (DayAttribute.ParseOrNull(date) is not { } day)
+        {
+            return noSuchDay;
+        }
+
+        var outcome = await grains.Offering(id).Count(write.Command, day, people: null, cancellation);
+        return outcome.ToResult(OfferingResponse.Of);
     }
 
     private static async Task<ApiResult<OfferingResponse>> RestoreDateToUsualSchedule(
@@ -296,7 +334,8 @@ internal sealed class OfferingEndpoints : IEndpoints
         Func<Task<Outcome<OfferingView>>> write
     )
     {
-        if (WeeklyErrors.CheckDaysExist(body.DateValuesByJsonPath()) is { } problem)
+        var problem = WeeklyErrors.CheckDaysExist(body.DateValuesByJsonPath()) ?? body.CheckCancellationsAreMeant();
+        if (problem is not null)
         {
             return problem;
         }

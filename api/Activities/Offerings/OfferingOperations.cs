@@ -33,6 +33,8 @@ internal static class OfferingOperations
         "getCalendarOfOfferings", "Returns a centre's offerings as a calendar.") with { Cost = RequestCosts.Page };
     public static Operation DeleteOfferingDate { get; } = Operation.CreateWrite("deleteOfferingDate", "Lets a day be as in other weeks again.", Scope)
         .WithAccess(editors);
+    public static Operation DeleteOfferingCount { get; } = Operation.CreateWrite("deleteOfferingCount", "Removes the attendance count of a day.", Scope)
+        .WithAccess(editors);
 
     /// <summary>A key without a scope for offerings sees what the public sees.</summary>
     public static Caller PublicIfLackingOfferingScope(this Caller caller) => CreateOffering.IsWithinScopesOf(caller) ? caller : Caller.Public;

@@ -4,6 +4,7 @@ using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Updates;
 using NetworkBackend.Api.Weekly;
 using NetworkBackend.DeclaredTexts;
@@ -69,15 +70,17 @@ internal abstract partial record OfferingFields : WeeklyRequest
     [StringLength(OfferingFactsLimits.FirstTime, MinimumLength = 1)]
     public string? FirstTime { get; init; }
 
-    /// <summary>Who can see it. <c>members</c> needs <c>networks</c>.</summary>
-    public Audience Audience { get; init; }
+    /// <summary>
+    /// Who can see it. <c>members</c> needs <c>networks</c>. Omit it to keep it, or for a new public one.
+    /// </summary>
+    public Audience? Audience { get; init; }
 
     /// <summary>
     /// With <c>members</c> as <c>audience</c>: the networks whose members see it. The centre has to be one of them.
     /// A new public offering without <c>shownIn</c> is shown in those of them that the centre may use.
     /// </summary>
     [MaxLength(50), Distinct]
-    public ImmutableArray<NetworkId> Networks { get; init; } = [];
+    public ImmutableArray<NetworkId>? Networks { get; init; }
 
     /// <summary>
     /// The networks of the centre on whose pages and in whose agendas it appears. Omit it to keep them.
@@ -94,6 +97,20 @@ internal abstract partial record OfferingFields : WeeklyRequest
     public override IEnumerable<(string Field, string? Day)> DateValuesByJsonPath() =>
         base.DateValuesByJsonPath().Append(("$.checked", Checked));
 
+    /// <summary>The problem with an exception that would cancel its days only because it omits <c>times</c>.</summary>
+    public Problem? CheckCancellationsAreMeant()
+    {
+        var unmeant = (Exceptions ?? [])
+            .Index()
+            .Where(it => it.Item is { HasTimes: false, Reason: null or "", AsUsual: false });
+        ImmutableArray<string> errors =
+        [
+            "is required without reason or asUsual: send an empty list to cancel the days",
+        ];
+        var fields = unmeant.Select(it => KeyValuePair.Create($"$.exceptions[{it.Index}].times", errors)).ToArray();
+        return fields.Length == 0 ? null : GatewayProblems.Shape.WithErrors(fields);
+    }
+
     public OfferingFacts ToFacts() =>
         AddTextsTo(
             new OfferingFacts(
@@ -108,7 +125,7 @@ internal abstract partial record OfferingFields : WeeklyRequest
                 AddTextsTo(new OfferingPlace(Town, Venue, Address, Facilities, Location?.ToLocation())),
                 FirstTime,
                 DayAttribute.ParseOrNull(Checked),
-                Audience == Audience.Members ? Networks : null,
+                Audience == NetworkBackend.Updates.Audience.Members ? Networks ?? [] : null,
                 ShownIn: ShownIn
             )
         );
@@ -171,11 +188,27 @@ internal sealed record OfferingChange : OfferingFields
 /// A change to an offering, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.
 /// </summary>
 [PatchOf<OfferingFields>]
+[FixedField("state", "use POST …/publish, …/pause or …/end")]
+[FixedField("publish", "use POST …/publish")]
+[FixedField("came", "use PUT …/dates/{date}")]
 internal sealed partial record OfferingPatch : IMergePatch
 {
     /// <summary>The day on which somebody last checked all this. A change is no check.</summary>
     [Day]
     public string? Checked { get; init; }
+
+    /// <summary>Only an offering for members stores <c>networks</c>.</summary>
+    /// <param name="patched">The offering after the patch.</param>
+    /// <param name="current">The offering before it.</param>
+    public Problem? CheckNetworksAreUsed(OfferingFields patched, OfferingFields current)
+    {
+        var unused = (Networks ?? []).Except(current.Networks ?? []).Except(patched.ShownIn ?? []);
+        return patched.Audience == NetworkBackend.Updates.Audience.Public && unused.Any()
+            ? GatewayProblems.Shape.WithErrors([
+                new("$.networks", ["needs the audience members: use shownIn to show a public offering in networks"]),
+            ])
+            : null;
+    }
 }
 
 /// <summary>All texts of an offering that has ended are erased permanently.</summary>
@@ -201,40 +234,45 @@ internal sealed record OfferingDateChange
 {
     private const int MaxPeople = 100_000;
 
-    /// <summary>The times instead; empty if it does not take place.</summary>
+    /// <summary>The times instead. An empty list cancels the date.</summary>
     [MaxLength(10)]
-    public ImmutableArray<TimeOfDayRecord> Times { get; init; } = [];
+    public ImmutableArray<TimeOfDayRecord>? Times { get; init; }
 
-    /// <summary>What people read about it.</summary>
+    /// <summary>
+    /// What people read about it. Without <c>times</c> and <c>despiteClosing</c>, it cancels the date.
+    /// </summary>
     [StringLength(WeeklyExceptionLimits.Reason, MinimumLength = 1)]
     public string? Reason { get; init; }
 
     /// <summary>
     /// True if it goes on although its centre is closed on this day. Without <c>times</c>, it is then at its usual
-    /// time.
+    /// time. False alone takes that back.
     /// </summary>
-    public bool DespiteClosing { get; init; }
+    public bool? DespiteClosing { get; init; }
 
     /// <summary>
-    /// How many people came. Without <c>times</c> and <c>reason</c>, the day stays as it is. Only the centre sees the
-    /// number; everybody sees the sum of a year that is over, from five people up.
+    /// How many people came. Send it alone. Null keeps the count. Only the centre sees the number; everybody sees the
+    /// sum of a year that is over, from five people up.
     /// </summary>
     [Range(0, MaxPeople)]
     public int? Came { get; init; }
 
-    /// <summary>True if it only says how many people came.</summary>
+    /// <summary>True if it only says how many people came. Generated clients add an empty list and false.</summary>
     [JsonIgnore]
-    public bool IsOnlyAttendanceCount => Came is not null && Times.IsEmpty && Reason is null && !DespiteClosing;
+    public bool IsOnlyAttendanceCount => Times is null or [] && Reason is null && DespiteClosing is not true;
 
-    public WeeklyException ToWeeklyException(DateOnly day) =>
-        new(
-            day,
-            null,
-            [.. Times.Select(it => it.ToTime())],
-            AsUsual: DespiteClosing && Times.IsEmpty,
-            Reason,
-            DespiteClosing
-        );
+    /// <summary>Null if it says nothing about the times of the day.</summary>
+    public WeeklyException? ToWeeklyException(DateOnly day)
+    {
+        var goesOn = DespiteClosing is true;
+        if (Times is null && Reason is null && !goesOn)
+        {
+            return null;
+        }
+
+        ImmutableArray<TimeOfDay> times = [.. (Times ?? []).Select(it => it.ToTime())];
+        return new(day, Until: null, times, AsUsual: goesOn && times.IsEmpty, Reason, goesOn);
+    }
 }
 
 /// <summary>How many people came in a year that is over.</summary>

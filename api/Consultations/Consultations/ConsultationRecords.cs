@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Consultations;
 using NetworkBackend.Networks;
 
@@ -146,6 +147,8 @@ internal sealed partial record ConsultationRequest
 /// A change to a consultation, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.
 /// </summary>
 [TextsOf<ConsultationProfile>]
+[FixedField("state", "use POST …/open or …/close")]
+[FixedField("kind", "create a new consultation")]
 internal sealed partial record ConsultationPatch : IMergePatch
 {
     [StringLength(ConsultationProfileLimits.Title, MinimumLength = 1)]

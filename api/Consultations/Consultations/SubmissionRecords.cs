@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Consultations;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
@@ -66,6 +67,11 @@ internal sealed record ResponseContactRecord
 }
 
 /// <summary>A change to the details of a submission, as a JSON merge patch. Omitted fields stay the same.</summary>
+[FixedField("format", "leave it out, because a submitted letter stays as it is")]
+[FixedField("at", "leave it out, because a submitted letter stays as it is")]
+[FixedField("contact", "leave it out, because a submitted letter stays as it is")]
+[FixedField("unsent", "send sent: true when the letter has been sent")]
+[FixedField("outcome", "use PUT …/outcome")]
 internal sealed record SubmissionPatch : IMergePatch
 {
     /// <summary>How the response was sent.</summary>

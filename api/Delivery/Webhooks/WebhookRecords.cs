@@ -40,6 +40,8 @@ internal sealed record WebhookRequest
 }
 
 /// <summary>A change to a webhook, as a JSON merge patch. Omitted fields stay the same.</summary>
+[FixedField("state", "send disabled")]
+[FixedField("organisation", "register a new webhook")]
 internal sealed record WebhookPatch : IMergePatch
 {
     /// <summary>The URL to call.</summary>

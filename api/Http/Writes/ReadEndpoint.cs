@@ -20,6 +20,14 @@ internal sealed record ReadEndpoint(RouteEndpoint Endpoint, Type Response)
             select new ReadEndpoint(endpoint, produced.Type!)
         ).FirstOrDefault();
 
+    /// <summary>False for a key whose scopes hide the resource, or a part of it.</summary>
+    public bool IsWhollyReadableBy(Caller caller)
+    {
+        var operation = Endpoint.Metadata.GetRequiredMetadata<Operation>();
+        var seesAll = operation.PermissionForMore is not { } permission || caller.HasScope(permission);
+        return seesAll && operation.IsWithinScopesOf(caller);
+    }
+
     /// <summary>What the caller of a write would read now; null if they would get an error.</summary>
     public async Task<(JsonElement Body, long? Version)?> ReadCurrentResourceAsCaller(HttpContext write)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Bodies;
 
 namespace NetworkBackend.Api.Http.Writes;
@@ -13,7 +14,7 @@ namespace NetworkBackend.Api.Http.Writes;
 /// <para>A <c>PATCH</c> never silently ignores an edit to a writable field. Some fields, such as <c>organisers</c>,
 /// have different shapes in requests and responses. The gateway ignores such a field if the client sends it back
 /// unchanged, but refuses an edited value in the response's shape. Otherwise the edit would be lost although the server
-/// answered <c>200</c>.</para>
+/// answered <c>200</c>. The same holds for <see cref="FixedFields"/>, which only other requests can set.</para>
 /// <para>The request schemas do not list read-only fields, so a strict validator rejects some requests that the server
 /// accepts.</para>
 /// <para>Rejected alternative: Declaring each read-only field as an ignored property of the request. Every new field of
@@ -22,7 +23,6 @@ namespace NetworkBackend.Api.Http.Writes;
 /// </remarks>
 internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
 {
-    private const string State = "state";
     private readonly ConcurrentDictionary<RouteEndpoint, (ReadEndpoint Get, ReadOnlyFields Fields)?> _pairs = new();
 
     /// <summary>A field of a body that was sent back, also a read-only one; undefined if there is none.</summary>
@@ -52,50 +52,9 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
         }
 
         http.Items[typeof(RoundTrips)] = body;
-        var writable = fields.RemoveFrom(body);
-        if (!isPatch || !body.EnumerateObject().Any(fields.Contains))
-        {
-            return new(writable, null);
-        }
-
-        // A patch such as { "state": "withdrawn" } would succeed without doing what its sender believes.
-        if (writable.GetPropertyCount() == 0)
-        {
-            return OnlyReadOnlyFieldsProblem(body);
-        }
-
-        string[] refused =
-        [
-            .. writable
-                .EnumerateObject()
-                .DistinctBy(it => it.Name)
-                .Where(it => IsInvalidPatchField(it, request))
-                .Select(it => it.Name),
-        ];
-        var hasState = body.EnumerateObject().Any(it => it.NameEquals(State) && fields.Contains(it));
-        if (
-            (refused.Length == 0 && !hasState)
-            || await get.ReadCurrentResourceAsCaller(http) is not var (current, version)
-        )
-        {
-            return new(writable, null);
-        }
-
-        // An older version cannot be compared, and need not be: the grain answers 412, or repeats its first response.
-        var isStale = expected < version;
-        if (hasState && !isStale && !IsFieldUnchanged(State, body, current))
-        {
-            return GatewayProblems.Shape.WithErrors([
-                new($"$.{State}", ["cannot be changed here: leave it out, and see /docs for the operation that does"]),
-            ]);
-        }
-
-        // Nulls, and values in the form of a response, are dropped if they are unchanged.
-        var stored = fields.RemoveFrom(current);
-        return new(
-            fields.RemoveFrom(writable, [.. refused.Where(it => isStale || IsFieldUnchanged(it, writable, stored))]),
-            null
-        );
+        return isPatch
+            ? await RemoveUnchangedFields(http, body, request, expected, (get, fields))
+            : new(fields.RemoveFrom(body), null);
     }
 
     /// <summary>
@@ -113,6 +72,66 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
             : problem;
     }
 
+    /// <summary>
+    /// A patch without the fields that it only sends back, or the problem with an edit that would be lost.
+    /// </summary>
+    private static async Task<ReadBody> RemoveUnchangedFields(
+        HttpContext http,
+        JsonElement body,
+        Type patch,
+        long? expected,
+        (ReadEndpoint Get, ReadOnlyFields Fields) pair
+    )
+    {
+        var (get, readOnly) = pair;
+        FixedFields fixedFields = new(patch);
+        var writable = readOnly.RemoveFrom(body);
+
+        // No response has a field such as "publish", so it was not sent back.
+        var onlyForCreation = writable.EnumerateObject().Where(fixedFields.IsDeclared).ToArray();
+        if (onlyForCreation.Length > 0)
+        {
+            return fixedFields.Refuse(onlyForCreation);
+        }
+
+        if (!body.EnumerateObject().Any(readOnly.Contains))
+        {
+            return new(writable, null);
+        }
+
+        // A patch such as { "state": "withdrawn" } would succeed without doing what its sender believes.
+        if (writable.GetPropertyCount() == 0)
+        {
+            return fixedFields.Refuse(body.EnumerateObject());
+        }
+
+        var sentFixed = body.EnumerateObject().Where(readOnly.Contains).Where(fixedFields.Contains).ToArray();
+        var invalid = writable.EnumerateObject().Where(it => IsInvalidPatchField(it, patch)).ToArray();
+        if (sentFixed.Length == 0 && invalid.Length == 0)
+        {
+            return new(writable, null);
+        }
+
+        if (await get.ReadCurrentResourceAsCaller(http) is not var (current, version))
+        {
+            // A key that only writes cannot show that it sends a field unchanged. For others, the write fails too.
+            var cannotCompare = sentFixed.Length > 0 && !get.IsWhollyReadableBy(http.Caller());
+            return cannotCompare ? fixedFields.Refuse(sentFixed) : new ReadBody(writable, null);
+        }
+
+        // An older version cannot be compared, and need not be: the grain answers 412, or repeats its first response.
+        var isStale = expected < version;
+        if (!isStale && fixedFields.CheckUnchanged(sentFixed, current) is { } problem)
+        {
+            return problem;
+        }
+
+        // Nulls, and values in the form of a response, are dropped if they are unchanged.
+        var stored = readOnly.RemoveFrom(current);
+        var unchanged = invalid.Select(it => it.Name).Where(it => isStale || IsFieldUnchanged(it, writable, stored));
+        return new(readOnly.RemoveFrom(writable, [.. unchanged]), null);
+    }
+
     private (ReadEndpoint, ReadOnlyFields)? FindReadEndpointAndFields(RouteEndpoint write, Type request) =>
         ReadEndpoint.FindAtSamePath(write, endpoints) is { } get ? (get, new(request, get.Response)) : null;
 
@@ -126,13 +145,6 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
         && sent.EnumerateObject()
             .Where(it => it.NameEquals(name))
             .All(it => CanonicalJson.Serialise(it.Value).SequenceEqual(CanonicalJson.Serialise(value)));
-
-    private static Problem OnlyReadOnlyFieldsProblem(JsonElement body)
-    {
-        ImmutableArray<string> errors = ["is read-only, and the patch has no other field"];
-        var fields = body.EnumerateObject().DistinctBy(it => it.Name);
-        return GatewayProblems.Shape.WithErrors(fields.Select(it => KeyValuePair.Create($"$.{it.Name}", errors)));
-    }
 
     /// <summary>False for a lone surrogate in a name or a text. JSON allows it, but it cannot be copied.</summary>
     private static bool IsValidUnicode(JsonElement body)

@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Web.Pictures;
 
@@ -85,6 +86,7 @@ internal sealed record PictureResponse(
 }
 
 /// <summary>Changes to a picture. Omitted fields keep their value.</summary>
+[FixedField("externalId", "upload the picture again with the other id")]
 internal sealed record PicturePatch : IMergePatch
 {
     /// <summary>The alternative text; empty for a decorative picture.</summary>

@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Sources;
 
 namespace NetworkBackend.Api.Sources;
@@ -28,6 +29,8 @@ internal sealed record NewsSourceRequest
 }
 
 /// <summary>A change to a source, as a JSON merge patch. Omitted fields stay the same.</summary>
+[FixedField("state", "send stopped")]
+[FixedField("centre", "register a new source for the other centre")]
 internal sealed record NewsSourcePatch : IMergePatch
 {
     /// <summary>The new URL of the feed.</summary>

@@ -32,7 +32,10 @@ internal sealed record ExternalUpdateRequest : UpdateContentRequest
             },
             UpdatePatch.ChangeKindOf(NewContent),
             EraseEarlier
-        );
+        )
+        {
+            KeepsAudience = Audience is null,
+        };
 }
 
 /// <summary>A mirrored update in a list.</summary>

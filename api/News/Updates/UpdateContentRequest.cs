@@ -29,7 +29,8 @@ internal abstract record UpdateContentRequest
     [MaxLength(50), Distinct]
     public ImmutableArray<NetworkId> Networks { get; init; } = [];
 
-    public Audience Audience { get; init; }
+    /// <summary>Who can read it. Without it, a new update is public, and a mirrored one keeps its audience.</summary>
+    public Audience? Audience { get; init; }
 
     /// <summary>
     /// The id of the main picture, which must belong to the owner. If you send <c>pictures</c>, it must be their first.
@@ -69,7 +70,13 @@ internal abstract record UpdateContentRequest
 
     protected UpdateDraft ToDraftWithOwnerAndTexts(OrganisationId owner, ImmutableArray<TextRecord> texts)
     {
-        UpdateContent content = new([.. texts.Select(it => it.ToText())], Topics, Tags, Networks, Audience)
+        UpdateContent content = new(
+            [.. texts.Select(it => it.ToText())],
+            Topics,
+            Tags,
+            Networks,
+            Audience.GetValueOrDefault()
+        )
         {
             Media = [.. Media.Select(it => it.ToLink())],
             Material = Material?.ToMaterial(),

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Api.Http.Bodies;
+using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Proceedings;
 using NetworkBackend.Calendars;
 using NetworkBackend.DeclaredTexts;
@@ -121,6 +122,11 @@ internal sealed record UpdateRequest : UpdateContentRequest
 /// A change to an update, as a JSON merge patch. Omitted fields stay the same, and lists are replaced, except for
 /// <c>inviteCentres</c>, which adds invitations.
 /// </summary>
+[FixedField("state", "use POST …/publish, PUT …/schedule or POST …/withdraw")]
+[FixedField("publish", "use POST …/publish")]
+[FixedField("publishAt", "use PUT …/schedule")]
+[FixedField("source", "create a new update from the other source")]
+[FixedField("copyOf", "use POST /v1/updates to make a copy")]
 internal sealed record UpdatePatch : IMergePatch
 {
     /// <summary>

@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Bodies;
+using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Centres;
 
 namespace NetworkBackend.Api.Centres;
@@ -10,6 +11,8 @@ namespace NetworkBackend.Api.Centres;
 /// whole.
 /// </summary>
 [PatchOf<CentreRequest>(nameof(CentreRequest.Id))]
+[FixedField("closed", "use POST …/close or …/reopen")]
+[FixedField("successor", "use POST …/close")]
 internal sealed partial record CentrePatch : IMergePatch
 {
     public BoardPatch? Board { get; init; }

@@ -186,6 +186,8 @@ internal sealed partial record PersonRequest
 }
 
 /// <summary>A correction of a person's details. Fields that are left out stay.</summary>
+[FixedField("identities", "use POST …/identities")]
+[FixedField("token", "use POST …/identities")]
 internal sealed record PersonPatch : IMergePatch
 {
     [StringLength(PersonDetailsLimits.Name, MinimumLength = 1)]

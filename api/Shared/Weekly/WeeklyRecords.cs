@@ -168,9 +168,20 @@ internal sealed record WeeklyExceptionRecord
     [Day]
     public string? Until { get; init; }
 
-    /// <summary>The times instead; empty for closed.</summary>
+    /// <summary>The times instead; empty for closed. An offering needs it, a <c>reason</c> or <c>asUsual</c>.</summary>
     [MaxLength(10)]
-    public ImmutableArray<TimeOfDayRecord> Times { get; init; } = [];
+    public ImmutableArray<TimeOfDayRecord> Times
+    {
+        get;
+        init
+        {
+            field = value;
+            HasTimes = true;
+        }
+    } = [];
+
+    /// <summary>False if the request omits <see cref="Times"/>.</summary>
+    internal bool HasTimes { get; private init; }
 
     /// <summary>True to confirm that these days are as in other weeks.</summary>
     public bool AsUsual { get; init; }

@@ -74,19 +74,21 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
         CancellationToken cancellation
     );
 
-    /// <summary>Notes how many people came on a day that is not in the future. Idempotent.</summary>
+    /// <summary>
+    /// Notes how many people came on a day that is not in the future. Null removes the count. Idempotent.
+    /// </summary>
     [Alias("count")]
-    Task<Outcome<OfferingView>> Count(Command command, DateOnly date, int people, CancellationToken cancellation);
+    Task<Outcome<OfferingView>> Count(Command command, DateOnly date, int? people, CancellationToken cancellation);
 
     /// <summary>The same for several days: all or none.</summary>
     [Alias("count-days")]
     Task<Outcome<OfferingView>> CountDays(
         Command command,
-        ImmutableArray<OfferingCount> counts,
+        ImmutableArray<OfferingCountChange> counts,
         CancellationToken cancellation
     );
 
-    /// <summary>Lets the date be as in other weeks again, and forgets how many came. Idempotent.</summary>
+    /// <summary>Lets the date be as in other weeks again. Its count stays. Idempotent.</summary>
     [Alias("restore-date")]
     Task<Outcome<OfferingView>> RestoreDate(Command command, DateOnly date, CancellationToken cancellation);
 

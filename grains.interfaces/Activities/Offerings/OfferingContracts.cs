@@ -148,6 +148,12 @@ public sealed partial record OfferingFacts(
 [GenerateSerializer, Immutable, Alias("offering-count")]
 public sealed partial record OfferingCount(DateOnly Day, int People);
 
+/// <summary>A new count of a day.</summary>
+/// <param name="Day">The day.</param>
+/// <param name="People">How many came; null removes the count.</param>
+[GenerateSerializer, Immutable, Alias("offering-count-change")]
+public sealed partial record OfferingCountChange(DateOnly Day, int? People);
+
 /// <summary>How many people came in a year that is over.</summary>
 /// <param name="Year">The year.</param>
 /// <param name="People">The sum of all days: somebody who came ten times counts ten times.</param>

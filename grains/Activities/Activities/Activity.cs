@@ -569,7 +569,11 @@ internal sealed partial record Activity
         var partners = answer.Consent == ConsentState.Accepted ? others.Add(coOrganiser) : others;
         return WithNextRevision(answer.At) with
         {
-            InvitedMembers = InvitedMembers.WithAnswer(answer.Member, answer.Consent),
+            InvitedMembers = InvitedMembers.WithOrganiserAnswer(
+                answer.Member,
+                answer.Consent,
+                Phase >= ActivityPhase.Held
+            ),
             Facts = Facts with { Profile = Facts.Profile with { Partners = partners } },
         };
     }
@@ -627,7 +631,7 @@ internal sealed partial record Activity
     private Activity WithOrganiserAnswer(OrganisationId centre, ConsentState consent) =>
         WithChangesSeenBy(centre) with
         {
-            CoOrganiserConsents = CoOrganiserConsents.WithAnswer(centre, consent),
+            CoOrganiserConsents = CoOrganiserConsents.WithOrganiserAnswer(centre, consent, Phase >= ActivityPhase.Held),
             Revision = Revision + 1,
         };
 }

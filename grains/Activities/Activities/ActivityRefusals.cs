@@ -69,7 +69,14 @@ internal static class ActivityRefusals
         "Groups can have 1 to 100 people, and can be skipped 0 to 100 times. An offer lasts 0 to 720 hours. Choosing a mode takes 1 to 60 days. Names are "
         + "kept for 0 to 730 days.");
     public static Refusal TimeIsAShape { get; } = new(
-        RefusalKind.Conflict, "activity.time_is_public", "The date is public. Change it with `POST …/shape`, which notifies everybody who registered.");
+        RefusalKind.Conflict, "activity.time_is_public",
+        "The date is public. Send the new `starts` and `ends` with `PATCH`, or postpone the activity with `POST …/shape`.");
+    public static Refusal ReasonWithoutChange { get; } = new(
+        RefusalKind.Invalid, "activity.reason_without_change",
+        "`reason` explains new times, days, a new format or a new place, and the request has none. Leave it out, or correct the last reason with `POST …/shape`.");
+    public static Refusal CountBelowTicks { get; } = new(
+        RefusalKind.Conflict, "activity.count_below_ticks",
+        "More people are recorded as having attended, and the count includes them. Send at least that number. `pools` has it as `attended`.");
     public static Refusal AlreadyBegun { get; } = new(RefusalKind.Conflict, "activity.has_begun", "The activity has begun, so this is no longer possible.");
     public static Refusal NotYetOver { get; } = new(RefusalKind.Conflict, "activity.not_begun", "The activity has not begun yet.");
     public static Refusal NeedsTimes { get; } = new(RefusalKind.Conflict, "activity.needs_times", "Set the exact start and end first.");

@@ -15,6 +15,9 @@ internal static class ActivityRows
     /// <summary>The kind of the labels that name <see cref="Activity.RemovalUnreadBy"/>.</summary>
     public const string RemovedLabel = "removed";
 
+    /// <summary>The kind of the labels that name the organisers that have left since the activity was held.</summary>
+    public const string FormerOrganiserLabel = "former";
+
     /// <summary>The kind of the label that names the centre on whose premises it takes place.</summary>
     public const string HouseLabel = "house";
 
@@ -185,6 +188,9 @@ internal static class ActivityRows
                 .ChangeUnreadBy.Intersect(activity.PubliclyShownOrganisers)
                 .Select(it => (UnawareLabel, it.Value, dated)),
             .. activity.RemovalUnreadBy.Select(it => (RemovedLabel, it.Value, dated)),
+            .. activity
+                .CoOrganiserConsents.LeftAfterHeldIds.Concat(activity.InvitedMembers.LeftAfterHeldIds)
+                .Select(it => (FormerOrganiserLabel, it.Value, dated)),
         ];
     }
 

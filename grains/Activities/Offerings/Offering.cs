@@ -253,31 +253,17 @@ internal sealed partial record Offering
         return Facts!.Checked == today ? Decision.AlreadySo : new OfferingChecked(today);
     }
 
-    /// <summary>Lets a day be as in other weeks again, and forgets how many came.</summary>
-    /// <param name="prepared">The facts without the exception.</param>
-    public Decision<OfferingEvent> ResetDateAndHeadCount(
-        Caller by,
-        PreparedOffering prepared,
-        DateOnly day,
-        DateTimeOffset now
-    )
-    {
-        var changed = ReplaceFacts(by, prepared.HashedFacts, now).WithFallbackRefusal(prepared.CheckTextLimits());
-        var isCounted = Counts.Any(it => it.Day == day);
-        return isCounted ? changed.Then(_ => new OfferingCounted(day, People: null)) : changed;
-    }
-
-    /// <summary>Notes how many people came, also after it has ended.</summary>
-    public Decision<OfferingEvent> Count(Caller by, DateOnly day, int people, DateOnly today) =>
+    /// <summary>Notes how many people came, also after it has ended. Null removes the count.</summary>
+    public Decision<OfferingEvent> Count(Caller by, DateOnly day, int? people, DateOnly today) =>
         CheckIsEditor(by) switch
         {
             { } refusal => refusal,
-            _ when day > today => OfferingRefusals.CountedEarly,
+            _ when day > today && people is not null => OfferingRefusals.CountedEarly,
             _ when Counts.FirstOrDefault(it => it.Day == day)?.People == people => Decision.AlreadySo,
             _ => new OfferingCounted(day, people),
         };
 
-    public Decision<OfferingEvent> Count(Caller by, ImmutableArray<OfferingCount> counts, DateOnly today) =>
+    public Decision<OfferingEvent> Count(Caller by, ImmutableArray<OfferingCountChange> counts, DateOnly today) =>
         counts.Aggregate(new Decision<OfferingEvent>([], CheckIsEditor(by)), (decided, count) =>
             decided.Then(events => With(events).Count(by, count.Day, count.People, today))
         );

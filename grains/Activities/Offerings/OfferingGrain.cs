@@ -251,13 +251,13 @@ internal sealed partial class OfferingGrain(
     public async Task<Outcome<OfferingView>> Count(
         Command command,
         DateOnly date,
-        int people,
+        int? people,
         CancellationToken cancellation
     ) => await RecordAndView(command, it => it.Count(command.By, date, people, Today), cancellation);
 
     public Task<Outcome<OfferingView>> CountDays(
         Command command,
-        ImmutableArray<OfferingCount> counts,
+        ImmutableArray<OfferingCountChange> counts,
         CancellationToken cancellation
     ) => RecordAndView(command, it => it.Count(command.By, counts, Today), cancellation);
 
@@ -273,7 +273,7 @@ internal sealed partial class OfferingGrain(
             command,
             Committed.Owner,
             restored,
-            (it, prepared) => it.ResetDateAndHeadCount(command.By, prepared, date, Clock.GetUtcNow()),
+            (it, prepared) => it.ChangeSingleDate(command.By, prepared, Clock.GetUtcNow()),
             cancellation
         );
     }

@@ -18,6 +18,9 @@ internal static class CentreConsents
         public IEnumerable<OrganisationId> AcceptedOrInvitedIds =>
             others.Where(it => it.Consent is ConsentState.Accepted or ConsentState.Invited).Select(it => it.Id);
 
+        /// <summary>The organisations that left an activity, or were removed, after it was held.</summary>
+        public IEnumerable<OrganisationId> LeftAfterHeldIds => others.Where(it => it.LeftAfterHeld).Select(it => it.Id);
+
         /// <summary>A centre's answer; null if it was not asked.</summary>
         public ConsentState? ConsentOf(OrganisationId centre) => others.FirstOrDefault(it => it.Id == centre)?.Consent;
 
@@ -34,6 +37,20 @@ internal static class CentreConsents
         /// <summary>After an answer.</summary>
         public ImmutableArray<CentreConsent> WithAnswer(OrganisationId centre, ConsentState consent) =>
             [.. others.Select(it => it.Id == centre ? new(centre, consent) { IsMember = it.IsMember } : it)];
+
+        /// <summary>After an answer about an activity. One that organised it when it was held is remembered.</summary>
+        public ImmutableArray<CentreConsent> WithOrganiserAnswer(
+            OrganisationId centre,
+            ConsentState consent,
+            bool isHeld
+        )
+        {
+            var answered = others.WithAnswer(centre, consent);
+            var hasOrganised = others.AcceptedIds.Concat(others.LeftAfterHeldIds).Contains(centre);
+            return isHeld && hasOrganised && consent == ConsentState.Withdrawn
+                ? [.. answered.Select(it => it.Id == centre ? it with { LeftAfterHeld = true } : it)]
+                : answered;
+        }
 
         /// <summary>Adds to a withdrawal that the owner caused it.</summary>
         public ImmutableArray<CentreConsent> WithRemoved(OrganisationId centre) =>

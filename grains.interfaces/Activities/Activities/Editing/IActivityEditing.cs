@@ -18,6 +18,18 @@ public interface IActivityEditing : IGrainWithStringKey
     );
 
     /// <summary>
+    /// <see cref="Edit"/> that also changes public times and the format, with one notice to each participant. It
+    /// neither cancels nor resumes the activity.
+    /// </summary>
+    [Alias("edit-and-reschedule")]
+    Task<Outcome<ActivityView>> EditAndReschedule(
+        Command command,
+        long? basedOn,
+        ActivityEdit edit,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
     /// <see cref="Edit"/> and <see cref="ChangeFormatScheduleOrCancel"/> as one decision. The reason may be empty if no participant is
     /// affected. Seats, place and link come from the change: a place in the shape only says that staff confirm it.
     /// </summary>

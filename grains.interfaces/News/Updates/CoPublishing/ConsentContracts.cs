@@ -59,6 +59,12 @@ public sealed partial record CentreConsent(
     /// <summary>True if the owner has removed it as organiser or co-publisher. It needs a new invitation.</summary>
     [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRemoved { get; init; }
+
+    /// <summary>
+    /// True if it stopped organising an activity after that was held. It still counts in its figures.
+    /// </summary>
+    [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LeftAfterHeld { get; init; }
 }
 
 /// <summary>An invited centre's answer.</summary>

@@ -16,6 +16,10 @@ public sealed partial record ExternalPost(
     /// <inheritdoc cref="UpdateChange.Conflicting"/>
     [Id(0)]
     public ConflictingPictures? Conflicting { get; init; }
+
+    /// <summary>True if the post does not say who may read it. An existing update then keeps its audience.</summary>
+    [Id(1)]
+    public bool KeepsAudience { get; init; }
 }
 
 /// <summary>

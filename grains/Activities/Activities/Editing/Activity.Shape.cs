@@ -119,8 +119,9 @@ internal sealed partial record Activity
         }
 
         shape = shape with { Physical = change.Pools?.Physical, Digital = change.Pools?.Digital };
+        var withoutSeats = change with { Pools = null };
         return DecideReshapeEvents(by, shape, schedule, reasonHash, hasOtherPlace, now, seats?.SharesUntil)
-            .Then(events => With(events).ApplyRemainingEditAfterReshape(by, change, context, now))
+            .Then(events => With(events).ApplyRemainingEditAfterReshape(by, withoutSeats, context, now))
             .Then(events => With(events).ConfirmScheduleAfterRestore(HasTimeAndPlace(shape), now))
             .Then(events =>
                 change.RemovesReason ? With(events).CorrectReshapeReason(reasonHash, now) : Decision.AlreadySo
@@ -170,7 +171,7 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        var rest = change with { Pools = null, Programme = change.Time is null ? null : change.Programme };
+        var rest = change with { Programme = change.Time is null ? null : change.Programme };
         var edited = ChangeFactsSeatsAndRules(by, basedOn: null, rest, context, now);
         if (edited.Refusal is not null || change.Programme is null || edited.Events.Any(it => it is ActivityChanged))
         {

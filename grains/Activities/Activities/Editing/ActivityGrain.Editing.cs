@@ -23,6 +23,36 @@ internal sealed partial class ActivityGrain : IActivityEditing
             cancellation
         );
 
+    public async Task<Outcome<ActivityView>> EditAndReschedule(
+        Command command,
+        long? basedOn,
+        ActivityEdit edit,
+        CancellationToken cancellation
+    )
+    {
+        var isEarlierReason = edit.IsSentBack && edit.Reason == await LoadReasonText(Committed, cancellation);
+        var (writtenText, refusal) = NormalisedText.Normalise(isEarlierReason ? "" : edit.Reason);
+        if (writtenText is null)
+        {
+            return refusal!;
+        }
+
+        var reason = StoredTextFactory.FromBody(writtenText.Text.Trim());
+        var extras = reason.Body.Length == 0 ? AppendExtras.None : AppendExtras.None with { Texts = [reason] };
+        return await LookUpAndRecordEdit(command, edit.Change, Decide, extras, cancellation);
+
+        Decision<ActivityEvent> Decide(
+            Activity activity,
+            ActivityChange change,
+            ActivityContext context,
+            OrganiserCommandChecks checks
+        )
+        {
+            var prepared = edit with { Change = change, Reason = reason.Body };
+            return activity.EditAndReschedule(basedOn, prepared, reason.Hash, context, checks, Clock.Now());
+        }
+    }
+
     public async Task<Outcome<ActivityView>> EditWithFormatAndSchedule(
         Command command,
         long? basedOn,

@@ -249,6 +249,7 @@ internal sealed partial record Activity
             (_, < ActivityPhase.Held, _) when Schedule.NextDayStart(now) is not null => counted is null
                 ? Decision.AlreadySo
                 : Count(counted, now),
+            _ when HeadCounts.CheckCoversTicks(this, counted, day: null) is { } tooLow => tooLow,
             _ => new ActivityHeld(now) { Counted = counted, AsksParticipants = asksParticipants },
         };
 
@@ -330,6 +331,11 @@ internal sealed partial record Activity
     private Decision<ActivityEvent> Count(HeadCount counted, DateTimeOffset now)
     {
         ActivityCounted count = new(counted, DayToRecordAttendance(day: null, now) ?? Oslo.DayOf(now), now);
+        if (HeadCounts.CheckCoversTicks(this, counted, count.Day) is { } tooLow)
+        {
+            return tooLow;
+        }
+
         var isKnown = counted == HeadCount && With(count).CountedDays.SequenceEqual(CountedDays);
         return isKnown ? Decision.AlreadySo : count;
     }

@@ -79,13 +79,12 @@ internal static class ActivityInputValidation
         var isPartial =
             (plan.Physical is null && current.Physical is not null)
             || (plan.Digital is null && current.Digital is not null);
-        var keepsShares = isPartial || !keptModes.IsDefaultOrEmpty;
-        PlannedSeats merged = new(
-            PoolOf(plan.Physical, current.Physical, AttendanceMode.Physical),
-            PoolOf(plan.Digital, current.Digital, AttendanceMode.Digital),
-            seats.SharesUntil ?? (keepsShares ? current.SharesUntil : null)
-        );
-        return (merged, null);
+        var physical = PoolOf(plan.Physical, current.Physical, AttendanceMode.Physical);
+        var digital = PoolOf(plan.Digital, current.Digital, AttendanceMode.Digital);
+        var hasShares = physical is { Shares.IsEmpty: false } || digital is { Shares.IsEmpty: false };
+        var keepsReleaseTime = isPartial || hasShares || !keptModes.IsDefaultOrEmpty;
+        var sharesUntil = seats.SharesUntil ?? (keepsReleaseTime ? current.SharesUntil : null);
+        return (new(physical, digital, sharesUntil), null);
 
         PoolPlan? PoolOf(PoolPlan? sentPlan, PoolPlan? storedPlan, AttendanceMode mode)
         {

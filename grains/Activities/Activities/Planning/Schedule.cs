@@ -521,7 +521,7 @@ internal sealed record Schedule(
     /// The start and the end of a course with other sessions. They make room, and otherwise move only with a day that
     /// is one session, or when the course loses days.
     /// </summary>
-    private PlannedTime TimesAroundSessions(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
+    public PlannedTime TimesAroundSessions(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
     {
         var days = ProgrammeDay.SplitIntoDays(Facts);
         var first = sessions[0].Starts;

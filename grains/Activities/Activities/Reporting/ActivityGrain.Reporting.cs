@@ -10,11 +10,13 @@ internal sealed partial class ActivityGrain : IActivityReporting
     )
     {
         var (basedOn, counted, asksParticipants) = completion;
-        return RecordOrganiserCommand(
-            command,
-            it => it.MarkAsHeld(command.By, basedOn, Clock.Now(), counted, asksParticipants),
-            cancellation
-        );
+        return RecordOrganiserCommand(command, Decide, cancellation);
+
+        Decision<ActivityEvent> Decide(Activity activity)
+        {
+            var complete = HeadCounts.KeepOmitted(counted, activity.HeadCount);
+            return activity.MarkAsHeld(command.By, basedOn, Clock.Now(), complete, asksParticipants);
+        }
     }
 
     public Task<Outcome<ActivityView>> MarkAsReported(Command command, long? basedOn, CancellationToken cancellation) =>

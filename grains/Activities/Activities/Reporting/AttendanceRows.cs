@@ -1,11 +1,12 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Consents;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>
-/// The read-model rows of a held activity, one for each organiser. Before that there are none; afterwards recording
-/// attendance costs one statement.
+/// The read-model rows of a held activity, one for each centre that organised it then. Before that there are none;
+/// afterwards recording attendance costs one statement.
 /// </summary>
 internal static class AttendanceRows
 {
@@ -13,9 +14,8 @@ internal static class AttendanceRows
 
     public static IEnumerable<Statement> StatementsFor(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        OrganisationId[] organisers =
-            applied.After.Phase >= ActivityPhase.Held ? [.. applied.After.OrganisingCentres] : [];
-        var earlierOrganisers = applied.Before.Phase >= ActivityPhase.Held ? applied.Before.OrganisingCentres : [];
+        var organisers = ListCountedCentres(applied.After);
+        var earlierOrganisers = ListCountedCentres(applied.Before);
         if (!organisers.SequenceEqual(earlierOrganisers))
         {
             var rows = organisers.Select(centre =>
@@ -32,6 +32,11 @@ internal static class AttendanceRows
         var counts = AttendanceFigures.Of(applied.After);
         return counts == AttendanceFigures.Of(applied.Before) ? [] : [UpdateCountsStatement(applied.Id, counts)];
     }
+
+    private static OrganisationId[] ListCountedCentres(Activity activity) =>
+        activity.Phase >= ActivityPhase.Held
+            ? [.. activity.OrganisingCentres, .. activity.CoOrganiserConsents.LeftAfterHeldIds]
+            : [];
 
     private static Statement InsertRowStatement(string id, Activity activity, OrganisationId centre, bool isJoint)
     {

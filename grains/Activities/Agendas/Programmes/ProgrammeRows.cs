@@ -19,6 +19,12 @@ internal sealed class ProgrammeRows(IReadModel readModel, IGrainFactory grains) 
           AND ((l.dated < @p2 AND COALESCE(a.ends, a.dated) >= @p1) OR (a.history IS NOT NULL AND a.ends >= @p3))
         """;
 
+    private const string LeftActivitiesInPeriod = $"""
+        SELECT {ActivityListQuery.Columns}
+        FROM activity_label l JOIN activity_row a ON a.id = l.activity {ActivityListQuery.WithReason}
+        WHERE l.kind = '{ActivityRows.FormerOrganiserLabel}' AND l.value = @p0 AND l.dated >= @p1 AND l.dated < @p2
+        """;
+
     public async Task<OwnItems> Load(
         Caller by,
         OrganisationId organisation,
@@ -42,6 +48,27 @@ internal sealed class ProgrammeRows(IReadModel readModel, IGrainFactory grains) 
             await LoadOfferings(by, organisation, cancellation),
             [.. activities.DistinctBy(it => it.Id)]
         );
+    }
+
+    /// <summary>The activities of a period that the organisation has left since they were held.</summary>
+    public async Task<ImmutableArray<ActivityView>> LoadLeftActivities(
+        Caller by,
+        OrganisationId organisation,
+        Period period,
+        CancellationToken cancellation
+    )
+    {
+        if (!by.MayReadFor(organisation))
+        {
+            return [];
+        }
+
+        Statement query = new(
+            LeftActivitiesInPeriod,
+            [organisation.Value, period.Begins.ToUniversalTime(), period.Ends.ToUniversalTime()]
+        );
+        var activities = await readModel.Query(query, row => ActivityQueries.ReadView(row, by), cancellation);
+        return [.. activities];
     }
 
     public async Task<ImmutableArray<OfferingView>> LoadOfferings(

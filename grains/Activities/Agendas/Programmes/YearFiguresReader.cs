@@ -19,7 +19,8 @@ internal sealed class YearFiguresReader(
         var today = Oslo.DayOf(now);
         Period year = new(new DateOnly(query.Year, 1, 1), new DateOnly(query.Year, 12, 31));
         var items = await rows.Load(by, query.Organisation, year, cancellation);
-        var activities = await ReadActivities(by, items, query.Year, cancellation);
+        var left = await rows.LoadLeftActivities(by, query.Organisation, year, cancellation);
+        var activities = await ReadActivities(by, items, left, query.Year, cancellation);
         var byGroup = activities.ToLookup(it => OwnGroupOf(it.Activity, items));
 
         OwnProgramme programme = new(items, await copy.CurrentDirectory(cancellation), plannedWeek: null, now);
@@ -57,20 +58,24 @@ internal sealed class YearFiguresReader(
     private async Task<List<ActivityFigures>> ReadActivities(
         Caller by,
         OwnItems items,
+        ImmutableArray<ActivityView> left,
         int year,
         CancellationToken cancellation
     )
     {
         List<ActivityFigures> figures = [];
-        var begun = items.Activities.Where(it => Oslo.DayOf(it.Dated).Year == year && it.Dated <= clock.GetUtcNow());
+        var all = items.Activities.Concat(left);
+        var begun = all.Where(it => Oslo.DayOf(it.Dated).Year == year && it.Dated <= clock.GetUtcNow());
         foreach (var activity in begun.OrderBy(it => it.Dated))
         {
-            var organisers = activity.OrganisersAndMembers().Where(OwnItems.IsOrganiser).Select(it => it.Id).ToArray();
+            var parties = activity.OrganisersAndMembers().Where(it => OwnItems.IsOrganiser(it) || it.LeftAfterHeld);
+            var organisers = parties.Select(it => it.Id).ToArray();
+            var hasOrganised = organisers.Contains(items.Organisation) || left.Any(it => it.Id == activity.Id);
             var attended = await ReadAttendance(by, activity, cancellation);
 
             // People came to the first days of a course that was cancelled later.
             var tookPlace = activity.State is not (ActivityState.Cancelled or ActivityState.Postponed) || attended > 0;
-            if (tookPlace && organisers.Contains(items.Organisation))
+            if (tookPlace && hasOrganised)
             {
                 figures.Add(new(activity, attended, [.. organisers.Except([items.Organisation])]));
             }

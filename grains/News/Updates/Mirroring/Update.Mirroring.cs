@@ -84,7 +84,7 @@ internal sealed partial record Update
         {
             Invite = draft.Invite.RemoveRange(Mirror!.Invited),
             InviteMembers = draft.InviteMembers.RemoveRange(Mirror.Invited),
-            Audience = content.Audience,
+            Audience = post.KeepsAudience ? null : content.Audience,
             Pictures = content.Pictures,
             Conflicting = post.Conflicting,
             Byline = content.Byline ?? "",

@@ -64,7 +64,7 @@ public class CountingWhatWasHeld
         Assert.All(await Counts(silo, all), it => Assert.Equal(new PeopleByMode(70, 2), it.Attended));
 
         await activity.DeclineOrLeave(new(Editor(Kbt), "leave", ""), Kbt, none).Succeeds();
-        Assert.Equal([(Sagatun, 0L)], (await Counts(silo, all)).Select(it => (it.Centre, it.Joint)));
+        Assert.Equal([(Kbt, 1L), (Sagatun, 1L)], (await Counts(silo, all)).Select(it => (it.Centre, it.Joint)));
     }
 
     /// <summary>

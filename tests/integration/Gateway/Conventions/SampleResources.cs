@@ -69,12 +69,12 @@ internal sealed class SampleResources
 
     public string Fill(string text) => Regex.Replace(text, @"\$([a-z]+)", it => _names[it.Groups[1].Value]);
 
-    public string PathOf(ReleasedField field) =>
+    public string PathOf(ApiField field) =>
         Fill((string?)_table["paths"]![field.Operation] ?? throw new KeyNotFoundException($"no path for {field}"));
 
-    public string? OutcomeOf(ReleasedField field) => (string?)Find("outcomes", field);
+    public string? OutcomeOf(ApiField field) => (string?)Find("outcomes", field);
 
-    public JsonNode OtherValue(ReleasedField field, JsonNode? current)
+    public JsonNode OtherValue(ApiField field, JsonNode? current)
     {
         if (Find("values", field) is { } listed)
         {
@@ -91,7 +91,7 @@ internal sealed class SampleResources
     }
 
     /// <summary>An entry is for one operation, for all below a collection, or for every field of its name.</summary>
-    private JsonNode? Find(string section, ReleasedField field)
+    private JsonNode? Find(string section, ApiField field)
     {
         var entries = _table[section]!;
         var collection = PathOf(field).Split('/')[2];

@@ -82,6 +82,48 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
         Assert.Equal(read.Tag, (await gateway.Operator.Get(path)).Tag);
     }
 
+    [Fact]
+    public async Task a_publication_time_may_be_sent_back_in_local_time_but_a_new_one_names_its_operation()
+    {
+        var owner = await gateway.CreateCentre();
+        var texts = ExampleItems.InBokmal("Vi flytter", "Mer kommer.");
+        var created = await gateway.Operator.Post(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts,
+                publishAt = "2036-05-06T10:00",
+            }
+        );
+        var path = $"/v1/updates/{created.IsStatus(201).Text("id")}";
+        Task<Reply> Patch(string body) => Send(gateway.Operator, "PATCH", path, body, IfMatch.Any);
+
+        await Patch("""{ "publishAt": "2036-05-06T10:00", "byline": "Kari" }""").IsStatus(200);
+        var refused = await Patch("""{ "publishAt": "2036-05-13T10:00", "byline": "Per" }""").IsStatus(400);
+
+        Assert.Contains("/schedule", $"{refused.Json.GetProperty("errors")}", StringComparison.Ordinal);
+        Assert.Equal("Kari", (await gateway.Operator.Get(path)).Text("byline"));
+    }
+
+    [Theory, InlineData("physical"), InlineData("digital")]
+    public async Task a_key_that_cannot_read_a_registration_must_leave_out_its_mode(string mode)
+    {
+        var (path, read) = await ConfirmedActivity();
+        await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
+        var created = await gateway.Operator.Post($"{path}/registrations", new { name = "Kari" }).IsStatus(201);
+        var writer = await gateway.IssueKeyFor(read.Text("owner"), "editor", "registrations.write");
+
+        var refused = await Send(
+            writer,
+            "PATCH",
+            created.Header("Location")!,
+            $$"""{ "name": "Per", "mode": "{{mode}}" }"""
+        );
+
+        Assert.True(refused.IsStatus(400).Json.GetProperty("errors").TryGetProperty("$.mode", out _));
+    }
+
     private static async Task<List<string>> Faults(Client client, Operation operation, string method, string path)
     {
         var before = await client.Get(path).IsStatus(200);

@@ -61,7 +61,7 @@ public sealed class SendingExtremeDates(RunningGateway gateway) : IClassFixture<
         await using var receiver = await Receiver.Start();
         var samples = await SampleResources.Create(gateway.Operator, $"{receiver.Address()}");
         var patches =
-            from field in ReleasedField.All("PATCH")
+            from field in ApiField.ListReleased("PATCH")
             let value = samples.OtherValue(field, current: null).ToJsonString()
             select $$"""PATCH {{samples.PathOf(field)}} {"{{field.Name}}":{{value}}}""";
         var paths = gateway

@@ -57,6 +57,7 @@ internal sealed partial class Story
         await Put($"{path}/dates/2027-03-08", new { reason = "Vinterferie" });
         await Put($"{path}/dates/2025-12-08", new { came = 12 });
         await Delete($"{path}/dates/2027-03-08");
+        await Delete($"{path}/dates/2025-12-15/came");
         await Post($"{path}/check");
         await Patch(path, new { location = new { kind = "house", centre = _invited } }, path);
         await Post($"{path}/hosts/{_invited}", new { agrees = true }, own: _invited);

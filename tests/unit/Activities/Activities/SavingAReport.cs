@@ -9,6 +9,23 @@ public class SavingAReport
     private static readonly ReportStep counted = new(new HeadCount(Physical: 9, Digital: null));
 
     [Fact]
+    public void a_new_count_below_the_ticks_is_refused_but_a_stored_one_does_not_block_the_report()
+    {
+        ReportStep nobody = new(new HeadCount(Physical: 0, Digital: null));
+        var registered = Opened.RegisterEach(1);
+        var ticked = registered.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Ends));
+        var tickedLater = registered
+            .After(it => it.SaveReport(Editor(Sagatun), nobody, Ends))
+            .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Ends));
+
+        Assert.Equal("activity.count_below_ticks", OutcomeCode(ticked.SaveReport(Editor(Sagatun), nobody, Ends)));
+        Assert.Equal(
+            "yes",
+            OutcomeCode(tickedLater.SaveReport(Editor(Sagatun), nobody with { Publishes = true }, Ends))
+        );
+    }
+
+    [Fact]
     public void a_draft_neither_ends_nor_counts_a_running_activity()
     {
         Assert.Equal("so", OutcomeCode(Opened.SaveReport(Editor(Sagatun), draft, Starts)));

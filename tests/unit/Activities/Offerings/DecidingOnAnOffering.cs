@@ -163,7 +163,7 @@ public class DecidingOnAnOffering
         Assert.Equal(3, OfferingCounts.VisibleTo(editor, new("sagatun"), counted.Counts).Length);
         Assert.Equal(
             2,
-            After(counted, counted.ResetDateAndHeadCount(editor, Prepared(group), new(2027, 1, 4), now)).Counts.Length
+            After(counted, counted.Count(editor, new(2027, 1, 4), people: null, new(2027, 2, 1))).Counts.Length
         );
     }
 

@@ -41,6 +41,15 @@ internal sealed class ActivityMessages : IDeskMessages
     public static DeskMessage ReportUpdated { get; } =
         new("rapport-rettet", "Rapporten er oppdatert.", "Rapporten er oppdatert.", "Report updated.");
 
+    public static DeskMessage OnlyReportTextSaved { get; } = new(
+        "rapport-for-lavt-tall",
+        "Tallet er ikke lagret, for flere er krysset av på deltakerlista. Bare teksten er lagret. "
+            + "Skriv minst så mange som er krysset av, eller la feltet stå tomt, og send på nytt.",
+        "Talet er ikkje lagra, for fleire er kryssa av på deltakarlista. Berre teksten er lagra. "
+            + "Skriv minst så mange som er kryssa av, eller la feltet stå tomt, og send på nytt.",
+        "The number was not saved, because more people are ticked off on the participant list. Only the text was saved. "
+            + "Enter at least the number ticked off, or leave the field blank, and submit again.") { IsWarning = true };
+
     public static DeskMessage UpdateDrafted { get; } = new(
         "rapport-til-sak",
         "Her er utkastet. Legg til bilder, og publiser når det er klart.",
@@ -375,6 +384,11 @@ internal sealed class ActivityMessages : IDeskMessages
             "Aktiviteten er ikke over, så antallet kan ikke lagres ennå. Vent med det, eller avslutt aktiviteten.",
             "Aktiviteten er ikkje over, så talet kan ikkje lagrast enno. Vent med det, eller avslutt aktiviteten.",
             "You cannot save attendance until the activity is over, so add it later or end the activity now."),
+        new(
+            "activity.count_below_ticks",
+            "Tallet er ikke lagret, for flere enn dette er krysset av på deltakerlista.",
+            "Talet er ikkje lagra, for fleire enn dette er kryssa av på deltakarlista.",
+            "The number was not saved, because more people are ticked off on the participant list."),
         new(
             "activity.needs_times",
             "Skriv først når den begynner og slutter.",

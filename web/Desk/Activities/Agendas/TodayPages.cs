@@ -6,6 +6,7 @@ using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Tasks;
 using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Agendas;
 
@@ -94,7 +95,9 @@ internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : ID
         if (stored.Value.Counts.FirstOrDefault(it => it.Day == count.Day) is { } other && other != count)
         {
             var title = request.Context.ChooseTranslation(stored.Value.Facts.Texts)?.Title;
-            return CountedMeanwhile(request, title ?? "…", other.People);
+            return count.Day == request.Context.Site.Today
+                ? CountedMeanwhile(request, title ?? "…", other.People)
+                : EarlierDayCountedMeanwhile(request, title ?? "…", other);
         }
 
         var command = request.CreateCommand($":{id}@{count.Day:O}", stored.Value.Version);
@@ -136,6 +139,16 @@ internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : ID
         var words = request.Context.Words;
         return DeskWords.InvalidInputRefusal(
             $"{words.CountWasSavedMeanwhile(title, people)} {words.OpenItToCorrectCount}"
+        );
+    }
+
+    /// <summary>The row of an earlier day is gone once it has a figure, so the message names the day.</summary>
+    private static Refusal EarlierDayCountedMeanwhile(DeskRequest request, string title, OfferingCount stored)
+    {
+        var words = request.Context.Words;
+        var day = NorwegianDates.FormatDateRange(stored.Day, stored.Day, words);
+        return DeskWords.InvalidInputRefusal(
+            $"{words.CountWasSavedMeanwhile(title, stored.People)} {words.OpenGroupToCorrectCount(day)}"
         );
     }
 

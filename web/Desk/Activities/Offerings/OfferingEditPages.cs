@@ -293,7 +293,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     }
 
     /// <summary>
-    /// Notes how many people came on the days that the page lists. An empty or unchanged field changes nothing.
+    /// Notes how many people came on the days that the page lists. A field that was emptied removes its count.
     /// </summary>
     private async Task<DeskResponse> Count(
         DeskRequest request,
@@ -301,12 +301,14 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         CancellationToken cancellation
     )
     {
-        ImmutableArray<OfferingCount> counts =
+        ImmutableArray<OfferingCountChange> counts =
         [
             .. from day in (await LoadFormModel(request, cancellation))?.RecentDaysForAttendance ?? []
-            let typed = request.ReadLine(OfferingForm.AttendanceFieldName(day))
-            where typed.Length > 0 && typed != request.ReadLine(OfferingForm.ShownAttendanceFieldName(day))
-            select new OfferingCount(day, DeskRequest.ParseNumber(typed) ?? -1),
+            let name = OfferingForm.AttendanceFieldName(day)
+            where request.SubmittedFields.ContainsKey(name)
+            let typed = request.ReadLine(name)
+            where typed != request.ReadLine(OfferingForm.ShownAttendanceFieldName(day))
+            select new OfferingCountChange(day, typed.Length == 0 ? null : DeskRequest.ParseNumber(typed) ?? -1),
         ];
         var refusal = await StaleWrites.Retry(() => SaveCounts(request, savedOffering.Id, counts, cancellation));
         return refusal is null
@@ -317,7 +319,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     private async Task<Refusal?> SaveCounts(
         DeskRequest request,
         OfferingId id,
-        ImmutableArray<OfferingCount> counts,
+        ImmutableArray<OfferingCountChange> counts,
         CancellationToken cancellation
     )
     {
@@ -339,12 +341,17 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     }
 
     /// <summary>A count that a colleague has saved since the page was opened is replaced only after it was shown.</summary>
-    private static Refusal? CheckCounts(DeskRequest request, OfferingView offering, ImmutableArray<OfferingCount> typed)
+    private static Refusal? CheckCounts(
+        DeskRequest request,
+        OfferingView offering,
+        ImmutableArray<OfferingCountChange> typed
+    )
     {
         var words = request.Context.Words;
         string[] unseen =
         [
-            .. from stored in offering.Counts.IntersectBy(typed.Select(it => it.Day), it => it.Day).Except(typed)
+            .. from stored in offering.Counts
+            where typed.Any(it => it.Day == stored.Day && it.People != stored.People)
             let shownField = OfferingForm.ShownAttendanceFieldName(stored.Day)
             where request.SubmittedFields.ContainsKey(shownField) && request.ReadNumber(shownField) != stored.People
             let day = NorwegianDates.FormatDateRange(stored.Day, stored.Day, words)
@@ -469,6 +476,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             CentreLanguage = request.Context.WrittenLanguage,
             NextDates = [.. (await next).Dates.Where(occurrence => occurrence.Offering!.Id == id)],
             RecentDays = await ReadRecentDays(request, savedOffering, cancellation),
+            ChosenDay = HoursForm.ParseDate(request.Query[OfferingLinks.DayParameter].ToString()),
         }.WithFormFields(
             request,
             await NetworkChoice.Load(request, request.Organisation, savedOffering.Facts.ShownIn ?? [], cancellation)

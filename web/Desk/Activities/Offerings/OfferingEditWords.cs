@@ -73,10 +73,15 @@ internal static class OfferingEditWords
             "Er ditt rett, så trykk på namnet og rett det der.",
             "If yours is correct, open the item and change it there."];
 
+        public string OpenGroupToCorrectCount(string day) => words[
+            $"Er ditt riktig, så åpne tilbudet og rett tallet for {day}.",
+            $"Er ditt rett, så opne tilbodet og rett talet for {day}.",
+            $"If yours is correct, open the group and change the figure for {day}."];
+
         public string AboutCounting => words[
-            "Tallet for hver dag er ikke offentlig.",
-            "Talet for kvar dag er ikkje offentleg.",
-            "The daily figures are not public."];
+            "Tallet for hver dag er ikke offentlig. Tøm feltet for å ta bort et tall.",
+            "Talet for kvar dag er ikkje offentleg. Tøm feltet for å ta bort eit tal.",
+            "The daily figures are not public. Clear a field to remove its figure."];
         public string NotANumberOfPeople => words[
             "Skriv antallet som et tall, for eksempel 12.",
             "Skriv talet på folk som eit tal, til dømes 12.",

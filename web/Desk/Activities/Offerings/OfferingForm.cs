@@ -51,6 +51,9 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
     /// <summary>Those days, latest first.</summary>
     internal IEnumerable<DateOnly> RecentDaysForAttendance => RecentDays.OrderDescending();
 
+    /// <summary>The day whose count the link to the page is about.</summary>
+    public DateOnly? ChosenDay { get; init; }
+
     /// <summary>The language that the centre writes in.</summary>
     public required string CentreLanguage { get; init; }
 

@@ -21,6 +21,8 @@ internal static class OfferingPaths
 /// <summary>An offering's page, and the addresses below it.</summary>
 internal sealed record OfferingLinks(string Path) : DeskAddress(Path)
 {
+    public const string DayParameter = "dag";
+
     public static OfferingLinks Route { get; } = DeskLinks.Routes.Offering(new("{id}"));
 
     public string ChangeDate => $"{Path}/dato";
@@ -30,4 +32,7 @@ internal sealed record OfferingLinks(string Path) : DeskAddress(Path)
     public string ConfirmStillCorrect => $"{Path}/{DeskLinks.Confirm}";
 
     public string End => $"{Path}/avslutt";
+
+    /// <summary>The page, with the field for this day's count first.</summary>
+    public string CountOn(DateOnly day) => $"{Path}?{DayParameter}={OfferingForm.FormatDateInput(day)}";
 }

@@ -6,7 +6,11 @@ namespace NetworkBackend.Web.Desk.Words;
 /// <summary>
 /// A text that is found by a key. A success message is a static property of its concept, and found by type.
 /// </summary>
-internal sealed record DeskMessage(string Key, string Bokmal, string Nynorsk, string English);
+internal sealed record DeskMessage(string Key, string Bokmal, string Nynorsk, string English)
+{
+    /// <summary>True if it says that only a part of a form was carried out.</summary>
+    public bool IsWarning { get; init; }
+}
 
 /// <summary>What the desk says about a concept, by key. Found by type.</summary>
 internal interface IDeskMessages

@@ -25,7 +25,7 @@ internal sealed class SharedMessages : IDeskMessages
         "ikke-publisert",
         "Ingenting er publisert. Noen andre har endret utkastet mens du hadde det åpent. Her står både ditt og deres. Les over, og publiser på nytt.",
         "Ingenting er publisert. Nokon andre har endra utkastet medan du hadde det ope. Her står både ditt og deira. Les over, og publiser på nytt.",
-        "Nothing has been published. Someone else changed the draft while you had it open. It now has their changes and yours. Check it, then publish again.");
+        "Nothing has been published. Someone else changed the draft while you had it open. It now has their changes and yours. Check it, then publish again.") { IsWarning = true };
 
     public static DeskMessage VersionRestored { get; } =
         new("versjon-ok", "Versjonen er tatt tilbake.", "Versjonen er teken tilbake.", "Version restored.");

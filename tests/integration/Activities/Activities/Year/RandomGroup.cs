@@ -66,7 +66,7 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
                 () => Patch(new { audience = "members", networks = new[] { _network } }),
                 () => Patch(new { until = _today.AddDays(-1) }),
                 () => Patch(new { access = "contact-first" }),
-                () => Patch(new { exceptions = new[] { new { date = _today } } }),
+                () => Patch(new { exceptions = new[] { new { date = _today, times = Array.Empty<object>() } } }),
                 () => Patch(new { times = Weekly(_today, hour: 8) }),
                 () => Patch(new { times = Weekly(_today.AddDays(2), hour: 18) }),
             ];

@@ -29,6 +29,8 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
     /// <summary>No activity has this revision, so only a repeated command gets past it.</summary>
     private const long NoRevision = -1;
 
+    private const string CountBelowTicks = "activity.count_below_ticks";
+
     public async Task<Outcome<DeskResponse>> Save(
         SubmittedEdit edit,
         IReportFormModel model,
@@ -52,14 +54,20 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
         var refusal = isRunningDraft
             ? await SaveReport(request, activity) ?? await SaveMinutes(edit, model, cancellation)
             : await SaveMinutes(edit, model, cancellation) ?? await SaveReport(request, activity);
+        var links = request.Context.Links.Activity(activity.Id);
+        var page = model is ProceedingsFormModel ? links.Minutes : links.Path;
+        if (refusal?.Code == CountBelowTicks && !isRunningDraft)
+        {
+            // The minutes are saved, so the old form would conflict with them.
+            return DeskResponse.Redirect(page, ActivityMessages.OnlyReportTextSaved);
+        }
+
         if (refusal is not null)
         {
             return refusal;
         }
 
         await grains.Mailer.LookNow(cancellation);
-        var links = request.Context.Links.Activity(activity.Id);
-        var page = model is ProceedingsFormModel ? links.Minutes : links.Path;
         return DeskResponse.Redirect(page, SuccessMessageFor(request, activity));
     }
 

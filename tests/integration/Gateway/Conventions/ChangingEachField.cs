@@ -9,15 +9,29 @@ namespace NetworkBackend.Tests.Gateway.Conventions;
 /// </summary>
 [Collection("walking")]
 [Trait("Size", "rest")]
-public sealed class ChangingEachReleasedField(RunningGateway gateway)
+public sealed class ChangingEachField(RunningGateway gateway)
 {
     private const string Stored = "stored";
 
+    /// <summary>The error names the field, and says what to do instead.</summary>
+    private const string Redirected = "redirected";
+
     /// <summary>These decide what other fields may be, and a mirror has to send its files back as ids.</summary>
-    private static readonly string[] last = ["kind", "audience", "period", "files"];
+    private static readonly string[] last =
+    [
+        "kind",
+        "audience",
+        "period",
+        "files",
+        "format",
+        "inviteCentres",
+        "inviteMembers",
+    ];
+
+    private JsonNode Document => JsonNode.Parse(gateway.Description.Document.GetRawText())!;
 
     [Theory, InlineData("PUT"), InlineData("PATCH")]
-    public async Task every_released_field_is_still_stored_or_refused_as_before(string method)
+    public async Task every_field_that_was_released_or_creates_a_resource_is_stored_or_refused(string method)
     {
         await using var receiver = await Receiver.Start();
         var client = gateway.Operator;
@@ -25,12 +39,19 @@ public sealed class ChangingEachReleasedField(RunningGateway gateway)
         var helpWords = JsonNode.Parse((await client.Get("/v1/help-words")).Body);
         await client.Put("/v1/help-words", helpWords, IfMatch.Any);
 
-        var fields = ReleasedField.All(method).OrderBy(it => Array.IndexOf(last, it.Name)).ToList();
+        var current = method == "PATCH" ? ApiField.ListForPatches(Document) : [];
+        var fields = ApiField
+            .ListReleased(method)
+            .Concat(current)
+            .DistinctBy(it => it.ToString())
+            .OrderBy(it => Array.IndexOf(last, it.Name))
+            .ToList();
         List<string> faults = [];
         foreach (var field in fields)
         {
             var (outcome, detail) = await Change(client, samples, field);
-            if (outcome != (samples.OutcomeOf(field) ?? Stored))
+            var expected = field.IsInRequest ? samples.OutcomeOf(field) ?? Stored : Redirected;
+            if (outcome != expected)
             {
                 faults.Add($"{field}: {outcome} ({detail})");
             }
@@ -42,14 +63,20 @@ public sealed class ChangingEachReleasedField(RunningGateway gateway)
         Assert.True(faults.Count == 0, string.Join('\n', faults));
     }
 
+    [Fact]
+    public void every_patch_takes_all_fields_within_the_objects_that_create_its_resource() =>
+        Assert.Empty(ApiField.ListNestedFieldsMissingInPatches(Document));
+
     private static async Task<(string Outcome, string? Detail)> Change(
         Client client,
         SampleResources samples,
-        ReleasedField field
+        ApiField field
     )
     {
         var path = samples.PathOf(field);
-        var body = JsonNode.Parse((await client.Get(path)).IsStatus(200).Body)!;
+        var read = await client.Get(path).IsStatus(200);
+        var body = JsonNode.Parse(read.Body)!.AsObject();
+        var isReturned = body.ContainsKey(field.Name);
         var before = body[field.Name];
         var wanted = samples.OtherValue(field, before);
         body[field.Name] = wanted;
@@ -57,10 +84,21 @@ public sealed class ChangingEachReleasedField(RunningGateway gateway)
         var reply = await client.Write(field.Method, path, body);
         if (reply.Status >= 400)
         {
-            return ($"{reply.Status} {reply.Code}", JsonNode.Parse(reply.Body)!["errors"]?.ToJsonString());
+            var errors = JsonNode.Parse(reply.Body)!["errors"];
+            var error = $"{errors?[$"$.{field.Name}"]?[0]}";
+            var isRedirected =
+                !field.IsInRequest && error.StartsWith("cannot be changed here: ", StringComparison.Ordinal);
+            return (isRedirected ? Redirected : $"{reply.Status} {reply.Code}", errors?.ToJsonString());
         }
 
-        var after = JsonNode.Parse((await client.Get(path)).Body)![field.Name];
+        var readAgain = await client.Get(path);
+        var after = JsonNode.Parse(readAgain.Body)![field.Name];
+        if (!isReturned && after is null)
+        {
+            // An instruction, such as an invitation, shows in other fields.
+            return (readAgain.Body.SequenceEqual(read.Body) ? "ignored" : Stored, null);
+        }
+
         if (JsonNode.DeepEquals(before, after))
         {
             return ("ignored", after?.ToJsonString());
