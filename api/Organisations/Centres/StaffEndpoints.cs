@@ -34,7 +34,7 @@ internal sealed record ColleagueResponse(PersonId Person, string? Name, string? 
 /// <summary>A page of a centre's staff.</summary>
 internal sealed record StaffListResponse(ImmutableArray<ColleagueResponse> Items, string? Next) : IPaged, ISensitive;
 
-/// <summary>Whether the centre has to keep a leader.</summary>
+/// <summary>Whether an operator asks to be refused like everybody else if the centre would lose its last leader.</summary>
 internal sealed record KeepLeader(bool IsRequired, Problem? Problem)
     : IBoundParameter,
         IEndpointParameterMetadataProvider
@@ -49,7 +49,7 @@ internal sealed record KeepLeader(bool IsRequired, Problem? Problem)
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
         builder.DocumentOptionalQueryParameter(
             "keepLeader",
-            "true refuses the request if the centre would have no leader left.",
+            "true also keeps an operator from removing the centre's last leader. Nobody else can do that.",
             typeof(BooleanParameter)
         );
 }

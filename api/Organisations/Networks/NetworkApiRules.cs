@@ -103,12 +103,13 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule LastCoordinatorMayLeave =>
+    public static ApiRule KeepingTheLastCoordinator =>
         new(
             [NetworkOperations.LeaveNetwork],
             """
-            Ends a membership, an invitation or an application. Unlike the desk, this operation lets the last
-            coordinator leave. Only an operator can then appoint a new one.
+            Ends a membership, an invitation or an application. Only an operator can remove the last coordinator.
+            Everybody else gets `409 membership.last_coordinator`, which is also the result of such an entry in
+            `members:sync`.
             """
         );
 

@@ -45,10 +45,10 @@ internal static class PersonApiRules
 
     public static ApiRule KeepingTheLastLeader =>
         new(
-            [CentreOperations.PutStaff, CentreOperations.DeleteStaff],
+            [CentreOperations.PutStaff, CentreOperations.DeleteStaff, PersonOperations.ErasePerson],
             """
-            **The last leader.** With `?keepLeader=true`, `PUT` and `DELETE /v1/centres/{id}/staff/{person}` refuse to leave
-            the centre without a leader (`409 staff.last_leader`). The desk always refuses this.
+            **The last leader.** Only an operator can remove, demote or erase an organisation's last leader. Everybody
+            else gets `409 staff.last_leader`.
             """
         );
 

@@ -28,17 +28,14 @@ public interface IMembershipGrain : IGrainWithStringKey
     [Alias("sync")]
     Task<SyncedMember> Sync(Command command, string role, DateOnly? since, CancellationToken cancellation);
 
-    /// <summary>Ends the membership.</summary>
+    /// <summary>
+    /// Ends the membership, invitation or application. In every command, only an operator can take away the network's
+    /// last coordinator (<c>membership.last_coordinator</c>).
+    /// </summary>
     [Alias("leave")]
     Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation);
 
-    /// <summary>
-    /// Ends the membership, invitation or application, unless the network would have no coordinator left.
-    /// </summary>
-    [Alias("end")]
-    Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation);
-
-    /// <summary>Gives a member another role, unless the network would have no coordinator left.</summary>
+    /// <summary>Gives a member another role.</summary>
     [Alias("change-role")]
     Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation);
 

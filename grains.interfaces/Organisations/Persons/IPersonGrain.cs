@@ -49,9 +49,10 @@ public interface IPersonGrain : IGrainWithStringKey
     Task<Outcome<PersonView>> Revoke(Command command, OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>
-    /// Grants a role, or revokes it with <see cref="Role.None"/>. With <paramref name="keepsLeader"/>, the
-    /// organisation's last leader stays one (<c>staff.last_leader</c>), also if two step down at the same time.
+    /// Grants a role, or revokes it with <see cref="Role.None"/>. In every command, only an operator can take away an
+    /// organisation's last leader (<c>staff.last_leader</c>), also if two step down at the same time.
     /// </summary>
+    /// <param name="keepsLeader">True to refuse that to an operator too.</param>
     [Alias("change-role")]
     Task<Outcome<PersonView>> ChangeRole(
         Command command,

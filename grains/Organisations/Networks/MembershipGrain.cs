@@ -29,7 +29,7 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         var context = await LoadContext(command.By, cancellation);
         var outcome = await Record(
             command,
-            it => it.Sync(context, role, since, Today),
+            it => RequireRemainingCoordinator(context, it, it.Sync(context, role, since, Today)),
             AppendExtras.SkipIfNoEvents,
             cancellation
         );
@@ -49,19 +49,16 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     }
 
     public Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation) =>
-        RecordAndView(command, (it, context) => it.Leave(context, Today), cancellation);
-
-    public Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation) =>
         RecordAndView(
             command,
-            (it, context) => RequireRemainingCoordinator(it, it.Leave(context, Today)),
+            (it, context) => RequireRemainingCoordinator(context, it, it.Leave(context, Today)),
             cancellation
         );
 
     public Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation) =>
         RecordAndView(
             command,
-            (it, context) => RequireRemainingCoordinator(it, it.ChangeRole(context, role, Today)),
+            (it, context) => RequireRemainingCoordinator(context, it, it.ChangeRole(context, role, Today)),
             cancellation
         );
 
@@ -80,12 +77,18 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     }
 
     /// <summary>
-    /// Each membership is a grain of its own, so only the transaction can know that another coordinator stays.
+    /// Refuses a decision that takes the network's last coordinator away, unless an operator makes it. Each membership
+    /// is a grain of its own, so only the transaction can know that another coordinator stays.
     /// </summary>
-    private Decision<MembershipEvent> RequireRemainingCoordinator(Membership before, Decision<MembershipEvent> decision)
+    private Decision<MembershipEvent> RequireRemainingCoordinator(
+        MembershipContext context,
+        Membership before,
+        Decision<MembershipEvent> decision
+    )
     {
-        var isCoordinator = before is { State: MembershipState.Active, Role: MembershipView.Coordinator };
-        if (decision.Events.IsEmpty || !isCoordinator)
+        var after = decision.Events.Aggregate(before, (membership, change) => membership.With(change));
+        var stepsDown = IsCoordinator(before) && !IsCoordinator(after);
+        if (!stepsDown || context.IsOperator)
         {
             return decision;
         }
@@ -94,6 +97,9 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         {
             ExtraStatements = [MembershipRows.RequireOtherCoordinatorStatement(Network, Member)],
         };
+
+        static bool IsCoordinator(Membership membership) =>
+            membership is { State: MembershipState.Active, Role: MembershipView.Coordinator };
     }
 
     private async Task<Outcome<MembershipView>> RecordAndView(

@@ -71,29 +71,23 @@ internal sealed class PersonGrain(
         OrganisationId organisation,
         Role role,
         CancellationToken cancellation
-    ) => Grant(command, new Authority(organisation, role), [], cancellation);
+    ) => Grant(command, new Authority(organisation, role), keepsLeader: false, cancellation);
 
     public Task<Outcome<PersonView>> Revoke(
         Command command,
         OrganisationId organisation,
         CancellationToken cancellation
-    ) => Revoke(command, organisation, [], cancellation);
+    ) => Revoke(command, organisation, keepsLeader: false, cancellation);
 
-    public async Task<Outcome<PersonView>> ChangeRole(
+    public Task<Outcome<PersonView>> ChangeRole(
         Command command,
         Authority authority,
         bool keepsLeader,
         CancellationToken cancellation
-    )
-    {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        var stepsDown = authority.Role != Role.Leader && Committed.RoleFor(authority.Organisation) == Role.Leader;
-        ImmutableArray<Statement> rules =
-            keepsLeader && stepsDown ? [RequireOtherLeaderStatement(authority.Organisation)] : [];
-        return authority.Role == Role.None
-            ? await Revoke(command, authority.Organisation, rules, cancellation)
-            : await Grant(command, authority, rules, cancellation);
-    }
+    ) =>
+        authority.Role == Role.None
+            ? Revoke(command, authority.Organisation, keepsLeader, cancellation)
+            : Grant(command, authority, keepsLeader, cancellation);
 
     public async Task<Outcome<PersonView>> Get(Caller by, CancellationToken cancellation)
     {
@@ -159,7 +153,7 @@ internal sealed class PersonGrain(
         var operates = await HasOperatorKey(command.By, cancellation);
         var outcome = await Record(
             command,
-            it => it.Erase(command.By, Id, operates),
+            it => RequireRemainingLeader(command.By, it, it.Erase(command.By, Id, operates), keepsLeader: false),
             new AppendExtras([], personal),
             cancellation
         );
@@ -288,7 +282,7 @@ internal sealed class PersonGrain(
     private async Task<Outcome<PersonView>> Grant(
         Command command,
         Authority authority,
-        ImmutableArray<Statement> rules,
+        bool keepsLeader,
         CancellationToken cancellation
     )
     {
@@ -299,8 +293,13 @@ internal sealed class PersonGrain(
         );
         var outcome = await Record(
             command,
-            it => it.GrantRole(command.By, organisation, role, context),
-            new AppendExtras([], rules),
+            it =>
+                RequireRemainingLeader(
+                    command.By,
+                    it,
+                    it.GrantRole(command.By, organisation, role, context),
+                    keepsLeader
+                ),
             cancellation
         );
         return await LoadView(outcome, command.By, cancellation);
@@ -309,7 +308,7 @@ internal sealed class PersonGrain(
     private async Task<Outcome<PersonView>> Revoke(
         Command command,
         OrganisationId organisation,
-        ImmutableArray<Statement> rules,
+        bool keepsLeader,
         CancellationToken cancellation
     )
     {
@@ -319,9 +318,38 @@ internal sealed class PersonGrain(
             SignInAddressRows.EraseForPersonStatement(Id, organisation),
             UnsavedTextGrain.EraseForPersonStatement(Id, organisation),
         ];
-        AppendExtras extras = new([], [.. rules, .. erasures]);
-        var outcome = await Record(command, it => it.RevokeRole(command.By, organisation), extras, cancellation);
+        AppendExtras extras = new([], [.. erasures]);
+        var outcome = await Record(
+            command,
+            it => RequireRemainingLeader(command.By, it, it.RevokeRole(command.By, organisation), keepsLeader),
+            extras,
+            cancellation
+        );
         return await LoadView(outcome, command.By, cancellation);
+    }
+
+    /// <summary>Refuses a decision that takes an organisation's last leader away, unless an operator makes it.</summary>
+    /// <param name="keepsLeader">True to refuse an operator too.</param>
+    private Decision<PersonEvent> RequireRemainingLeader(
+        Caller by,
+        Person before,
+        Decision<PersonEvent> decision,
+        bool keepsLeader
+    )
+    {
+        if (by.IsOperator && !keepsLeader)
+        {
+            return decision;
+        }
+
+        var after = decision.Events.Aggregate(before, (person, change) => person.With(change));
+        ImmutableArray<Statement> rules =
+        [
+            .. from authority in before.Authorities
+            where authority.Role == Role.Leader && after.RoleFor(authority.Organisation) != Role.Leader
+            select RequireOtherLeaderStatement(authority.Organisation),
+        ];
+        return rules.IsEmpty ? decision : decision with { ExtraStatements = rules };
     }
 
     /// <summary>Each leader is a grain of their own, so only the transaction can know that another one stays.</summary>

@@ -49,7 +49,7 @@ internal static class CommonRefusals
         new(RefusalKind.Conflict, "evaluation.answered",
             "This registration or code has been used already. Answers are anonymous, so they cannot be found or changed."),
         new(RefusalKind.Conflict, "staff.last_leader",
-            "The centre would have no leader left. Make somebody else a leader first, or leave `keepLeader` out."),
+            "The centre would have no leader left. Make somebody else a leader first, or ask the operator."),
         new(RefusalKind.Conflict, "membership.last_coordinator",
             "The network would have no coordinator left. Make another organisation a coordinator first."),
         new(RefusalKind.Conflict, "source.address_taken", "The centre imports this feed already. Change the existing source."),

@@ -113,7 +113,6 @@ public class NamingWhatIsRefused(RunningGateway gateway)
                 "mail.link_unavailable",
                 "mail.no_address",
                 "mail.sign_in_again",
-                "membership.last_coordinator",
                 "method.not_allowed",
                 "page.id_taken",
                 "person.sign_in_again",

@@ -44,7 +44,7 @@ public class BelongingToANetwork(RunningGateway gateway)
         await centre.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
         if (!belongs)
         {
-            await centre.Post($"{network.Path}/members/{network.Centre}/leave", null).IsStatus(200);
+            await gateway.Operator.Post($"{network.Path}/members/{network.Centre}/leave", null).IsStatus(200);
         }
 
         using var editor = await Visitor.SignInAt(gateway, network.Centre);

@@ -149,7 +149,7 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
                 : await person.ChangeRole(
                     request.CreateCommand(),
                     new Authority(request.Organisation, role),
-                    keepsLeader: !request.By.IsOperator,
+                    keepsLeader: false,
                     cancellation
                 );
         if (changed.Succeeded)

@@ -227,7 +227,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         var outcome = request.PressedButton switch
         {
             MembershipButtons.Accept => await membership.Accept(command, since: null, cancellation),
-            MembershipButtons.End => await membership.End(command, cancellation),
+            MembershipButtons.End => await membership.Leave(command, cancellation),
             MembershipButtons.Apply => await membership.Apply(command, "member", cancellation),
             MembershipButtons.RecordYes => await membership.RecordYes(command, new(TakesPart: true), cancellation),
             MembershipButtons.TakeBackYes => await membership.RecordYes(command, new(TakesPart: false), cancellation),
