@@ -75,6 +75,7 @@ internal sealed partial record CentreRequest : IBodyWithId
 
     /// <summary>
     /// The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.
+    /// The former logo is erased, unless something else shows it.
     /// </summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }

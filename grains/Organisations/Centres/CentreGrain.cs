@@ -150,8 +150,30 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
         await Outbox.DispatchAndWaitBriefly(Deliver, cancellation);
         return outcome.Select(ToView);
 
-        Decision<CentreEvent> Decide(Centre centre) =>
-            alt.AddToDecisionUnchecked(centre.Put(by, Id, profile, context), clock.Now());
+        Decision<CentreEvent> Decide(Centre centre)
+        {
+            var saved = centre.Put(by, Id, profile, context);
+
+            // The erasure of earlier profiles includes their logos.
+            var decision = erasesEarlier ? saved : saved.Then(events => EraseReplacedLogo(centre, events));
+            return alt.AddToDecisionUnchecked(decision, clock.Now());
+        }
+    }
+
+    /// <summary>The statements that erase a logo which the profile no longer shows.</summary>
+    private Decision<CentreEvent> EraseReplacedLogo(Centre before, ImmutableArray<CentreEvent> events)
+    {
+        Decision<CentreEvent> unchanged = Decision.AlreadySo;
+        var after = events.Aggregate(before, (centre, change) => centre.With(change)).Profile;
+        if (before.Profile?.Logo is not { } logo || logo == after?.Logo || logo == after?.Picture)
+        {
+            return unchanged;
+        }
+
+        return unchanged with
+        {
+            ExtraStatements = StoredPictures.EraseReplacedStatements(logo, "centre", Id.Value, clock.Now()),
+        };
     }
 
     private async Task<bool> IsPictureUnknownOrNotOwned(PictureId? picture, CancellationToken cancellation) =>

@@ -26,9 +26,7 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
             ReplacesProfile = it => it is MemberCreated or MemberChanged,
             Redaction = (hashes, _) => new MemberRedacted(hashes),
             Pictures = it => [it.Profile?.Logo],
-
-            // The desk promises to erase all that is removed. A program may want to use its former logo again.
-            ErasesPictures = it => it.Command.IsFromDesk && !it.Events.IsEmpty,
+            ErasesPictures = it => !it.Events.IsEmpty,
         };
 
     public int SnapshotFormatVersion => 1;

@@ -13,8 +13,8 @@ internal sealed class ProfileErasure<TState, TEvent> : IErasurePlanner<TState, T
     /// <summary>The event that lists the hashes of the erased texts, given these and the reason.</summary>
     public required Func<ImmutableArray<string>, string, TEvent> Redaction { get; init; }
 
-    /// <summary>The pictures of one profile that can be erased; null to keep all pictures.</summary>
-    public Func<TState, PictureId?[]>? Pictures { get; init; }
+    /// <summary>The pictures of one profile that can be erased.</summary>
+    public required Func<TState, PictureId?[]> Pictures { get; init; }
 
     /// <summary>False for the commands that keep earlier pictures.</summary>
     public Func<ErasingCommand<TState, TEvent>, bool> ErasesPictures { get; init; } = _ => true;
@@ -27,7 +27,7 @@ internal sealed class ProfileErasure<TState, TEvent> : IErasurePlanner<TState, T
     {
         var replaced = await ErasedTexts.FindReplacedHashes(journal, erasing.Events, ReplacesProfile, cancellation);
         var extras = ErasedTexts.ErasureAppendExtras(journal.Stream, replaced);
-        if (Pictures is not null && ErasesPictures(erasing))
+        if (ErasesPictures(erasing))
         {
             var pictures = await ReplacedPictures.PlanErasure(
                 journal,

@@ -21,12 +21,13 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
     public EventTexts TextLocations { get; } =
         EventTexts.FromJsonPaths([.. NetworkProfileFields.All.ErasablePaths("profile")]);
 
-    /// <summary>Only texts are erased. A former logo stays.</summary>
     public IErasurePlanner<Network, NetworkEvent> ErasureOfEarlierVersions { get; } =
         new ProfileErasure<Network, NetworkEvent>
         {
             ReplacesProfile = it => it is NetworkCreated or NetworkChanged,
             Redaction = (hashes, _) => new NetworkRedacted(hashes),
+            Pictures = it => [it.Profile?.Logo],
+            ErasesPictures = it => !it.Events.IsEmpty,
         };
 
     public int SnapshotFormatVersion => 1;

@@ -18,7 +18,9 @@ public class SavingAProfile(RunningGateway gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Theory, InlineData(false), InlineData(true)]
-    public async Task a_centre_erases_its_earlier_texts_and_pictures_only_when_asked(bool erasesEarlier)
+    public async Task a_centre_erases_its_former_logo_always_and_its_earlier_texts_and_photo_when_asked(
+        bool erasesEarlier
+    )
     {
         OrganisationId id = new(await gateway.CreateCentre());
         var centre = Grains.Centre(id);
@@ -35,7 +37,7 @@ public class SavingAProfile(RunningGateway gateway)
 
         Assert.Equal(!erasesEarlier, await IsStored(centre, FormerText));
         Assert.Equal(!erasesEarlier, await Exists(photo));
-        Assert.Equal(!erasesEarlier, await Exists(logo));
+        Assert.False(await Exists(logo));
         Assert.True(await IsStored(centre, NewText));
     }
 
@@ -58,7 +60,7 @@ public class SavingAProfile(RunningGateway gateway)
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public async Task a_member_erases_replaced_texts_always_and_its_former_logo_only_at_the_desk(bool isFromDesk)
+    public async Task a_member_erases_replaced_texts_and_its_former_logo(bool isFromDesk)
     {
         OrganisationId id = new(await gateway.CreateMember());
         var member = Grains.Member(id);
@@ -72,26 +74,30 @@ public class SavingAProfile(RunningGateway gateway)
 
         Assert.False(await IsStored(member, FormerText));
         Assert.True(await IsStored(member, NewText));
-        Assert.Equal(!isFromDesk, await Exists(logo));
+        Assert.False(await Exists(logo));
     }
 
     [Fact]
-    public async Task an_unchanged_save_at_the_desk_keeps_a_members_former_logo()
+    public async Task a_replaced_logo_stays_while_another_profile_shows_it()
     {
-        OrganisationId id = new(await gateway.CreateMember());
-        var member = Grains.Member(id);
+        OrganisationId id = new(await gateway.CreateCentre());
+        var centre = Grains.Centre(id);
+        var network = Grains.Network(new(await gateway.CreateNetwork()));
         var logo = await Upload(id);
-        var created = (await member.Get(default)).Value!.Profile;
-        await member.Put(ByOperator(), created with { Logo = logo }, default).Succeeds();
-        await member.Put(ByOperator(), created with { Logo = noPicture }, default).Succeeds();
+        var ofCentre = (await centre.Get(default)).Value!.Profile;
+        var ofNetwork = (await network.Get(default)).Value!.Profile;
+        await centre.Put(ByOperator(), ofCentre with { Logo = logo }, default).Succeeds();
+        await network.Put(ByOperator(), ofNetwork with { Logo = logo }, default).Succeeds();
 
-        await member.Put(ByOperator(isFromDesk: true), created, default).Succeeds();
+        await centre.Put(ByOperator(), ofCentre with { Logo = await Upload(id) }, default).Succeeds();
 
         Assert.True(await Exists(logo));
+        await network.Put(ByOperator(), ofNetwork with { Logo = noPicture }, default).Succeeds();
+        Assert.False(await Exists(logo));
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public async Task a_network_erases_replaced_texts_always_and_its_former_logo_never(bool isFromDesk)
+    public async Task a_network_erases_replaced_texts_and_its_former_logo(bool isFromDesk)
     {
         var network = Grains.Network(new(await gateway.CreateNetwork()));
         var logo = await Upload(new(await gateway.CreateMember()));
@@ -104,7 +110,7 @@ public class SavingAProfile(RunningGateway gateway)
 
         Assert.False(await IsStored(network, FormerText));
         Assert.True(await IsStored(network, NewText));
-        Assert.True(await Exists(logo));
+        Assert.False(await Exists(logo));
     }
 
     [Fact]

@@ -123,20 +123,14 @@ public sealed class ErasingReplacedPictures(RunningGateway gateway) : IAsyncLife
 
         await AssertPublic(_photo);
         await SaveProfile(("uten-logo", "on"));
-        await gateway.Operator.Get($"/v1/pictures/{_photo}").IsStatus(200);
-        await SaveProfile(erase);
         await AssertErased(_photo);
     }
 
     [Fact]
-    public async Task a_members_logo_is_erased_when_it_is_removed_at_the_desk_but_not_by_a_program()
+    public async Task a_members_logo_is_erased_when_it_is_removed_at_the_desk()
     {
         var member = await gateway.CreateMember();
-        foreach (var logo in new[] { _photo, "", _photo })
-        {
-            await gateway.Operator.Patch($"/v1/members/{member}", new { logo }, IfMatch.Any).IsStatus(200);
-        }
-
+        await gateway.Operator.Patch($"/v1/members/{member}", new { logo = _photo }, IfMatch.Any).IsStatus(200);
         using var leader = await Visitor.SignInAt(gateway, member, "leader");
         await leader.Open($"/desk/{member}/organisasjonen");
         leader.Shows("Det du tar bort, slettes for godt når du lagrer.");
