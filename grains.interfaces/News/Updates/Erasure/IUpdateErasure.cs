@@ -34,8 +34,9 @@ public interface IUpdateErasure : IGrainWithStringKey
     Task<bool> ForgetPicture(PictureId picture, CancellationToken cancellation);
 
     /// <summary>
-    /// Withdraws the update if it is not withdrawn yet, and redacts all its revisions. A repeated command completes an
-    /// interrupted one. With the version that the caller has read, a draft that was published meanwhile is not erased.
+    /// Withdraws the update, or replaces the reason for its withdrawal, and redacts all its revisions. A repeated
+    /// command completes an interrupted one. With the version that the caller has read, a draft that was published
+    /// meanwhile is not erased.
     /// </summary>
     [Alias("erase"), ResponseTimeout("00:00:30")]
     Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation);

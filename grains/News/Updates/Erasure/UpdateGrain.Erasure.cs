@@ -58,9 +58,17 @@ internal sealed partial class UpdateGrain : IUpdateErasure
 
     public async Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation)
     {
+        var hasPublicReason = Committed is { State: UpdateState.Withdrawn, Published: not null };
         var outcome = Committed.IsAlreadyWithdrawnFor(command)
             ? await Get(command.By, cancellation)
             : await WithdrawForErasure(command, reason, cancellation);
+
+        // The reason for an earlier withdrawal can name the same person.
+        if (outcome.Succeeded && hasPublicReason && !WithdrawalReasons.IsAutomatic(reason))
+        {
+            var replacement = StoredTextFactory.FromBody(reason);
+            outcome = await CorrectWithdrawalReason(command.Step("reason"), replacement, cancellation);
+        }
 
         // Before the texts: a deleted draft is due until these are gone, so a crash leaves no comment behind.
         if (outcome.Succeeded && !(await history.CommentHashesOf(null, cancellation)).IsEmpty)

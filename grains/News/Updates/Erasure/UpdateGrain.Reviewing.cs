@@ -74,11 +74,6 @@ internal sealed partial class UpdateGrain
     {
         var grain = GrainFactory.Update(other);
         var outcome = await grain.Erase(command, ErasedWithSimilar, cancellation);
-        if (outcome.Succeeded)
-        {
-            // The reason for an earlier withdrawal can name the same person.
-            outcome = await grain.Withdraw(command.Step("reason"), ErasedWithSimilar, cancellation);
-        }
 
         // Its own erasure finds the updates about which staff have just decided.
         SimilarUpdatesReview decided = new(Erase: [], Keep: [Id, .. review.Keep, .. review.Erase]);

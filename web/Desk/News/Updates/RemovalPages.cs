@@ -116,14 +116,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             return await grain.Erase(command, request.Context.Words.DeletedAsDraft, cancellation);
         }
 
-        var erased = await grain.Erase(request.CreateCommand(), ReadReason(request, update), cancellation);
-        if (!erased.Succeeded || update.State != UpdateState.Withdrawn)
-        {
-            return erased;
-        }
-
-        // The reason for the earlier withdrawal can name the same person.
-        return await grain.Withdraw(request.CreateCommand(":reason"), ReadReason(request, update), cancellation);
+        return await grain.Erase(request.CreateCommand(), ReadReason(request, update), cancellation);
     }
 
     /// <summary>The reason is public, so the one that stands in for an empty field is in the update's language.</summary>
