@@ -136,7 +136,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         if (activity.State == ActivityState.Reported)
         {
             DemoSteps.ThrowIfRefused(
-                await grain.MarkAsReported(DemoSteps.CommandFor("report", activity.Id), null, cancellation)
+                await grain.MarkAsReported(DemoSteps.CommandFor("report", activity.Id), null, [], cancellation)
             );
         }
     }

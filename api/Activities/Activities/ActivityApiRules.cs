@@ -494,8 +494,12 @@ internal static class ActivityApiRules
         new(
             [ActivityOperations.ReportActivity],
             """
-            Everybody can then read the minutes, the group work and the report, without a key. The API does not ask
-            about names in them, unlike the desk, so remove those first.
+            Everybody can then read the minutes, the group work and the report, without a key.
+
+            Names and other possible personal data in them hold the report, and the request returns
+            `409 report.findings_open`. Your organisation's staff then have the task `activity.findings`.
+            `GET …/findings` lists the passages. Remove them, or let a person confirm them: at the desk, or by sending
+            their ids in `confirmedFindings` with a key that was issued to that person.
             """
         );
 

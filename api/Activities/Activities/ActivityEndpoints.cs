@@ -218,12 +218,12 @@ internal sealed class ActivityEndpoints : IEndpoints
 
     private static Task<ApiResult<ActivityResponse>> MarkAsReported(
         ActivityId id,
-        Write<Nothing> write,
+        Write<ReportRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
         RunCommandCheckingRevision(write, grains, (command, basedOn) =>
-            grains.Activity(id).MarkAsReported(command, basedOn, cancellation)
+            grains.Activity(id).MarkAsReported(command, basedOn, write.Body.ConfirmedFindings, cancellation)
         );
 
     private static async Task<ApiResult<ShapeResponse>> ChangeFormatOrSchedule(

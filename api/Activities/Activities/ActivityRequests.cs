@@ -397,6 +397,14 @@ internal sealed record HoldRequest : IOptionalBody
     public bool AskParticipants { get; init; }
 }
 
+/// <summary>Publishes an activity's report.</summary>
+internal sealed record ReportRequest : IOptionalBody
+{
+    /// <summary>The ids of the findings that may be published. They count only with a person's key.</summary>
+    [MaxLength(200), Each(1, 64)]
+    public ImmutableArray<string> ConfirmedFindings { get; init; } = [];
+}
+
 /// <summary>The number of people who attended.</summary>
 internal sealed record HeadCountRequest
 {

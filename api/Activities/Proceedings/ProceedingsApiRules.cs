@@ -35,8 +35,18 @@ internal static class ProceedingsApiRules
         new(
             [ProceedingsOperations.PutMinutes, ProceedingsOperations.PutQuestion, ProceedingsOperations.PutTable],
             """
-            **Everybody can read this text once the activity is `reported`**, and sees later changes at once. The API
-            does not ask about names in it, unlike the desk.
+            **Everybody can read this text once the activity is `reported`**, and sees later changes at once. A change
+            that then adds a name or other possible personal data returns `409 proceedings.findings_open`, and is not
+            saved. A person must make that change at the desk.
+            """
+        );
+
+    public static ApiRule FindingsHoldTheReport =>
+        new(
+            [ProceedingsOperations.ListReportFindings],
+            """
+            Returns the first 200 findings that hold `POST …/report`. If there are more, confirm them at the desk. The
+            list is empty for callers who do not organise the activity, and once the report is public.
             """
         );
 

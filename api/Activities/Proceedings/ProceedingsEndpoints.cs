@@ -41,6 +41,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         group.MapMethods("/{id}/minutes" + OfVersion, Endpoints.GetAndHeadMethods, GetMinutesVersion).WithOperation(ProceedingsOperations.GetMinutesVersion);
         group.MapPost("/{id}/minutes/redactions", RedactMinutes).WithOperation(ProceedingsOperations.RedactMinutes);
         group.MapPost("/{id}/minutes/agree", AgreeToMinutes).WithOperation(ProceedingsOperations.AgreeToMinutes);
+        group.MapMethods("/{id}/findings", Endpoints.GetAndHeadMethods, ListFindings).WithOperation(ProceedingsOperations.ListReportFindings);
         group.MapReports();
     }
 
@@ -53,6 +54,17 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         (await grains.Proceedings(id).GroupWork(caller.PublicIfLackingActivityScope(), cancellation)).ToResult(
             GroupWorkResponse.From
         );
+
+    private static async Task<ApiResult<ReportFindingsResponse>> ListFindings(
+        ActivityId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await grains.Proceedings(id).ListFindings(caller.PublicIfLackingActivityScope(), cancellation);
+        return outcome.ToResult(ReportFindingsResponse.From);
+    }
 
     private static async Task<ApiResult<QuestionResponse>> GetQuestion(
         ActivityId id,

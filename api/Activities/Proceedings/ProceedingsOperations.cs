@@ -26,6 +26,8 @@ internal static class ProceedingsOperations
     public static Operation GetTableVersion { get; } = Operation.CreateRead("getTableVersion", "Returns a version of a table's answer.");
     public static Operation RedactTable { get; } = Operation.CreateWrite(
         "redactTable", "Permanently removes an earlier version of a table's answer.", "activities.write").WithAccess(editors);
+    public static Operation ListReportFindings { get; } = Operation.CreateRead(
+        "listReportFindings", "Lists possible personal data in an activity's minutes and group work.") with { Cost = 100 };
     public static Operation GetMinutes { get; } = Operation.CreateRead("getMinutes", "Returns the minutes of an activity, and the number of approvals.");
     public static Operation PutMinutes { get; } = Operation.CreateConditionalPut(
         "putMinutes", "Creates or changes the minutes of an activity.", "activities.write").WithAccess(editors);

@@ -4,6 +4,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.PersonalData;
 using NetworkBackend.Persons;
 using NetworkBackend.Proceedings;
 
@@ -184,6 +185,21 @@ internal sealed record QuestionSummaryResponse(
     DateTimeOffset At,
     ImmutableArray<TableSummaryResponse> Tables
 );
+
+/// <summary>A passage that may be personal data. A person has to confirm it before the report is published.</summary>
+/// <param name="Id">The id to send in <c>confirmedFindings</c>. Equal passages have the same one.</param>
+/// <param name="Kind">The kind of personal data.</param>
+/// <param name="Part">The text that has it.</param>
+/// <param name="Excerpt">The passage.</param>
+internal sealed record ReportFindingResponse(string Id, FindingKind Kind, PartId Part, string Excerpt);
+
+/// <summary>The findings that hold an activity's report.</summary>
+/// <param name="Items">The findings, in the order of the texts.</param>
+internal sealed record ReportFindingsResponse(ImmutableArray<ReportFindingResponse> Items) : ISensitive
+{
+    public static ReportFindingsResponse From(ImmutableArray<ReportFinding> findings) =>
+        new([.. findings.Select(it => new ReportFindingResponse(it.Id, it.Kind, it.Part, it.Excerpt))]);
+}
 
 /// <summary>The group work of an activity.</summary>
 /// <param name="Items">The questions, sorted by number.</param>

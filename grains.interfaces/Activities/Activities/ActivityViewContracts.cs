@@ -309,6 +309,10 @@ public sealed partial record ActivityStanding(
     [Id(2)]
     public ImmutableArray<RegistrationId> OtherSignUps { get; init; } = [];
 
+    /// <summary>The organisation for which the caller would publish its report.</summary>
+    [Id(3)]
+    public OrganisationId Publisher { get; init; }
+
     /// <summary>True after it has taken place.</summary>
     public bool WasHeld => State is ActivityState.Held or ActivityState.Reported;
 

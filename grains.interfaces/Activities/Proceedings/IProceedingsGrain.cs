@@ -11,7 +11,8 @@ namespace NetworkBackend.Proceedings;
 public interface IProceedingsGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Writes a text. <paramref name="basedOn"/> is its expected version; 0 creates it. For organisers. Idempotent.
+    /// Writes a text. <paramref name="basedOn"/> is its expected version; 0 creates it. Once the report is
+    /// public, a person must confirm the findings that the text adds. For organisers. Idempotent.
     /// </summary>
     [Alias("write")]
     Task<Outcome<PartView>> Write(
@@ -48,6 +49,20 @@ public interface IProceedingsGrain : IGrainWithStringKey
     /// <summary>Returns all group work questions with their tables, by number.</summary>
     [Alias("group-work")]
     Task<Outcome<ImmutableArray<PartSummary>>> GroupWork(Caller by, CancellationToken cancellation);
+
+    /// <summary>Returns the first findings that hold the report. Only organisers get any.</summary>
+    [Alias("list-findings")]
+    Task<Outcome<ImmutableArray<ReportFinding>>> ListFindings(Caller by, CancellationToken cancellation);
+
+    /// <summary>
+    /// True if the texts have other findings than these. For the activity, which has checked the caller and is waiting.
+    /// </summary>
+    [Alias("has-unconfirmed-findings")]
+    Task<bool> HasUnconfirmedFindings(
+        OrganisationId publisher,
+        ImmutableArray<string> confirmed,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the minutes and the number of approvals.</summary>
     [Alias("minutes")]

@@ -1,6 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.PersonalData;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Proceedings;
@@ -18,7 +19,19 @@ public sealed partial record PartText(
     /// <summary>True to erase all earlier versions of the text in the same transaction.</summary>
     [Id(0)]
     public bool ErasesEarlier { get; init; }
+
+    /// <summary>The ids of the findings that the author confirms. Only a person's confirmations count.</summary>
+    [Id(1)]
+    public ImmutableArray<string> ConfirmedFindings { get; init; } = [];
 }
+
+/// <summary>A passage of the minutes or group work that may be personal data.</summary>
+/// <param name="Id">Equal for the same passage and publisher.</param>
+/// <param name="Kind">The kind of personal data.</param>
+/// <param name="Part">The text that has it.</param>
+/// <param name="Excerpt">The passage.</param>
+[GenerateSerializer, Immutable, Alias("report-finding")]
+public sealed partial record ReportFinding(string Id, FindingKind Kind, PartId Part, string Excerpt);
 
 /// <summary>A text without its body.</summary>
 /// <param name="Title">Its title.</param>

@@ -54,6 +54,9 @@ public static class TaskAnchors
     /// <summary>An activity's facts, followed by the answer to its invitation.</summary>
     public const string Invitation = "invitasjon";
 
+    /// <summary>The form that publishes an activity's report.</summary>
+    public const string Report = "rapporten";
+
     /// <summary>What the other organisers of an activity have changed or answered.</summary>
     public const string Changes = "endret";
 
@@ -106,6 +109,7 @@ public static class TaskAnchors
             WaitingTypes.NeedsChanged => ChangedNeeds,
             WaitingTypes.Invitation => Invitation,
             WaitingTypes.Reshaped => Changes,
+            WaitingTypes.ReportFindings => Report,
             _ => null,
         };
 

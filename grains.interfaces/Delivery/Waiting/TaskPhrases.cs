@@ -126,6 +126,10 @@ public sealed class TaskPhrases(string language)
             "Ring og si fra om en endring eller beskjed",
             "Ring og sei frå om ei endring eller ein beskjed",
             "Call participants to tell them about a change or message"],
+        WaitingTypes.ReportFindings => this[
+            "Sjekk om rapporten har personopplysninger, og publiser den",
+            "Sjekk om rapporten har personopplysningar, og publiser han",
+            "Check the report for personal data, then publish it"],
         WaitingTypes.OrganiserRemoved => this[
             "Dere er fjernet som arrangør av en aktivitet",
             "De er fjerna som arrangør av ein aktivitet",

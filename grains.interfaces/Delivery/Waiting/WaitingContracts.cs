@@ -303,6 +303,9 @@ public static class WaitingTypes
     /// <summary>Note that the owner of an activity has removed the organisation as an organiser.</summary>
     public const string OrganiserRemoved = "activity.organiser_removed";
 
+    /// <summary>Review possible personal data that holds the report of an activity.</summary>
+    public const string ReportFindings = "activity.findings";
+
     /// <summary>Call people who are offered a seat and have not been reached by e-mail.</summary>
     public const string Call = "activity.call";
 

@@ -278,6 +278,7 @@ internal sealed partial record Activity
         {
             IsUnlisted = Facts.IsUnlisted,
             IsCommissioned = Commissioners.Any(),
+            Publisher = ReportPublisherFor(by),
             OtherSignUps = seat is { } ownRegistration
                 ?
                 [
@@ -442,7 +443,12 @@ internal sealed partial record Activity
                     IsScheduleLost = false,
                 }
             ),
-            ActivityReported reported => WithNextRevision(reported.At) with { Phase = ActivityPhase.Reported },
+            ActivityReported reported => WithNextRevision(reported.At) with
+            {
+                Phase = ActivityPhase.Reported,
+                ReportReviewer = null,
+            },
+            ReportReviewRequested requested => this with { ReportReviewer = requested.Reviewer },
             ActivityReshaped reshaped => (
                 WithOrganisersNotified(reshaped).WithNextRevision(reshaped.At) with
                 {

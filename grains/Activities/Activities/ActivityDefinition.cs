@@ -107,6 +107,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             ScheduleLost => $"marked the time and place of the activity {id} as uncertain after a restore",
             ScheduleConfirmed => $"entered the time and place of the activity {id} again",
             ActivityReported => $"reported the activity {id}",
+            ReportReviewRequested => $"asked to publish the report of the activity {id}, which a person must review",
             ActivityReshaped { To: ActivityShape.Postponed } => $"postponed the activity {id}",
             ActivityReshaped { To: ActivityShape.Cancelled } => $"cancelled the activity {id}",
             ActivityReshaped reshaped => $"made the activity {id} {reshaped.To.LowerCaseName()}",
@@ -177,6 +178,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         applied.Change switch
         {
             OrganiserUninvited uninvited => applied.After.OrganisersAndInvitees.Append(uninvited.Organisation),
+            ReportReviewRequested => applied.After.OwnerAndAcceptedCentres,
             RemovalSeen { FormerOrganiser: { } reader } => [applied.After.Owner, reader],
             OrganiserDeclined declined => applied.After.OrganisersAndInvitees.Append(declined.Centre),
             OrganiserWithdrew withdrew => applied.After.OrganisersAndInvitees.Append(withdrew.Centre),

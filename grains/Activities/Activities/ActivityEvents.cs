@@ -24,6 +24,7 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(RegistrationClosed), "activity.registration_closed")]
 [JsonDerivedType(typeof(ActivityHeld), "activity.held")]
 [JsonDerivedType(typeof(ActivityReported), "activity.reported")]
+[JsonDerivedType(typeof(ReportReviewRequested), "activity.review_requested")]
 [JsonDerivedType(typeof(ActivityReshaped), "activity.reshaped")]
 [JsonDerivedType(typeof(ActivityReasonCorrected), "activity.reason_corrected")]
 [JsonDerivedType(typeof(ReshapingSeen), "activity.reshaping_seen")]
@@ -169,6 +170,9 @@ internal sealed record ScheduleLost(DateTimeOffset At) : ActivityEvent;
 internal sealed record ScheduleConfirmed(DateTimeOffset At) : ActivityEvent;
 
 internal sealed record ActivityReported(DateTimeOffset At) : ActivityEvent;
+
+/// <summary>An organiser asked to publish the report, and findings of personal data held it.</summary>
+internal sealed record ReportReviewRequested(OrganisationId Reviewer) : ActivityEvent;
 
 /// <summary>
 /// The format, schedule or state changed. The events appended with it hold the effect on registrations.

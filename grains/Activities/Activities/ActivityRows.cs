@@ -18,6 +18,9 @@ internal static class ActivityRows
     /// <summary>The kind of the labels that name the organisers that have left since the activity was held.</summary>
     public const string FormerOrganiserLabel = "former";
 
+    /// <summary>The kind of the label that names <see cref="Activity.ReportReviewer"/>.</summary>
+    public const string ReviewerLabel = "reviewer";
+
     /// <summary>The kind of the label that names the centre on whose premises it takes place.</summary>
     public const string HouseLabel = "house";
 
@@ -191,6 +194,7 @@ internal static class ActivityRows
             .. activity
                 .CoOrganiserConsents.LeftAfterHeldIds.Concat(activity.InvitedMembers.LeftAfterHeldIds)
                 .Select(it => (FormerOrganiserLabel, it.Value, dated)),
+            .. activity.ReportReviewer is { } reviewer ? new[] { (ReviewerLabel, reviewer.Value, dated) } : [],
         ];
     }
 

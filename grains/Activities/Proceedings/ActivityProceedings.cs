@@ -45,6 +45,10 @@ internal sealed record ActivityProceedings
     public IEnumerable<ProceedingsPart> VisibleGroupWork(ActivityStanding standing) =>
         Parts.Where(it => it.Id != PartId.Minutes && MaySee(standing));
 
+    /// <summary>The texts that the report would publish, as far as the caller may see them.</summary>
+    public ImmutableArray<ProceedingsPart> UnpublishedParts(ActivityStanding standing) =>
+        standing is { IsOrganiser: true, IsReported: false } ? Parts : [];
+
     /// <summary>A text that the caller may quote elsewhere.</summary>
     public (ProceedingsPart? Part, Refusal? Refusal) FindQuotable(PartId id, ActivityStanding standing) =>
         FindVisible(id, standing) switch
@@ -84,7 +88,13 @@ internal sealed record ActivityProceedings
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="basedOn">The version that the edit is based on; 0 for a new text.</param>
     /// <param name="writtenPart">The new text.</param>
-    public Decision<ProceedingsEvent> WritePart(ActivityStanding standing, int basedOn, ProceedingsPart writtenPart)
+    /// <param name="addsFindings">True if it would publish possible personal data that no person has confirmed.</param>
+    public Decision<ProceedingsEvent> WritePart(
+        ActivityStanding standing,
+        int basedOn,
+        ProceedingsPart writtenPart,
+        bool addsFindings = false
+    )
     {
         var before = FindPart(writtenPart.Id);
         return standing switch
@@ -95,6 +105,7 @@ internal sealed record ActivityProceedings
                     && FindPart(PartId.OfQuestion(question)) is null => ProceedingsRefusals.NoQuestion,
             _ when before?.Hash == writtenPart.Hash => Decision.AlreadySo,
             _ when Redactions.Any(it => it.Hashes.Contains(writtenPart.Stored)) => ProceedingsRefusals.TextRedacted,
+            _ when addsFindings => ProceedingsRefusals.FindingsInCorrection,
             _ => new PartWritten(writtenPart with { Version = basedOn + 1 }, standing.IsReported, standing.IsUnlisted),
         };
     }

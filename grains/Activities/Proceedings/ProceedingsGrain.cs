@@ -11,6 +11,7 @@ internal sealed class ProceedingsGrain(
     IJournal<ActivityProceedings, ProceedingsEvent> journal,
     PartHistory history,
     ActivityReports reports,
+    ReportFindings findings,
     RegistrantPseudonyms pseudonyms,
     TimeProvider clock
 ) : EventSourcedGrain<ActivityProceedings, ProceedingsEvent>(journal), IProceedingsGrain
@@ -38,6 +39,14 @@ internal sealed class ProceedingsGrain(
         }
 
         var (writtenPart, storedText) = prepared.Value;
+        var addsFindings = await findings.AddsToPublicReport(
+            Journal.Stream,
+            standing.Value,
+            Committed.FindPart(part),
+            storedText,
+            ReportFindings.ValidConfirmations(command.By, text.ConfirmedFindings),
+            cancellation
+        );
         var erasesEarlier = text.ErasesEarlier && basedOn > 0;
         PartRedaction earlierVersions = new(part, Version: null, ErasedTexts.AfterCorrection);
         var outcome = erasesEarlier
@@ -56,7 +65,7 @@ internal sealed class ProceedingsGrain(
         ));
 
         Decision<ProceedingsEvent> Decide(ActivityProceedings proceedings) =>
-            proceedings.WritePart(standing.Value, basedOn, writtenPart);
+            proceedings.WritePart(standing.Value, basedOn, writtenPart, addsFindings);
     }
 
     public async Task<Outcome<PartView>> Redact(
@@ -149,6 +158,37 @@ internal sealed class ProceedingsGrain(
         var parts = Committed.VisibleGroupWork(standing.Value);
         var titled = await history.WithTitles(Journal.Stream, [.. parts], cancellation);
         return titled.Select(it => it.Summary).ToImmutableArray();
+    }
+
+    public async Task<Outcome<ImmutableArray<ReportFinding>>> ListFindings(Caller by, CancellationToken cancellation)
+    {
+        await Journal.WaitForCommitsInFlight(cancellation);
+        var standing = await LoadActivityStatus(by, cancellation);
+        if (!standing.Succeeded)
+        {
+            return standing.Refusal;
+        }
+
+        var unpublished = Committed.UnpublishedParts(standing.Value);
+        return await findings.FindInReport(
+            Journal.Stream,
+            unpublished,
+            standing.Value.Publisher,
+            confirmed: [],
+            cancellation
+        );
+    }
+
+    public async Task<bool> HasUnconfirmedFindings(
+        OrganisationId publisher,
+        ImmutableArray<string> confirmed,
+        CancellationToken cancellation
+    )
+    {
+        await Journal.WaitForCommitsInFlight(cancellation);
+        DeactivateSoonIfUnknown();
+        var open = await findings.FindInReport(Journal.Stream, Committed.Parts, publisher, confirmed, cancellation);
+        return !open.IsEmpty;
     }
 
     public async Task<Outcome<MinutesView>> Minutes(Caller by, CancellationToken cancellation)

@@ -21,6 +21,15 @@ internal static class ProceedingsRefusals
     public static Refusal Changed { get; } = new(
         RefusalKind.Conflict, "minutes.changed", "The minutes have changed since you read them. Read them again, and approve the current version.");
 
+    public static Refusal FindingsOpen { get; } = new(
+        RefusalKind.Conflict, "report.findings_open",
+        "A person has to confirm possible personal data first, at the desk or with a key of their own and `confirmedFindings`. "
+        + "They have the task `activity.findings`, and `GET …/findings` lists the passages.");
+    public static Refusal FindingsInCorrection { get; } = new(
+        RefusalKind.Conflict, "proceedings.findings_open",
+        "The report is public, and the text adds passages that may be personal data, so it was not saved. "
+        + "Remove them, or let a person make the change at the desk.");
+
     public static Refusal Redacted { get; } = new(
         RefusalKind.Gone, "proceedings.redacted", "This version was erased. The list of versions says when and why.");
     public static Refusal TextRedacted { get; } = new(

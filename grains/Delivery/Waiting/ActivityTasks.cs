@@ -58,6 +58,7 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
             .. await UndeliveredMailTasks(staff, centre, cancellation),
             .. await ChangedActivityTasks(staff, centre, now, cancellation),
             .. await RemovalNotices(staff, centre, cancellation),
+            .. await HeldReportTasks(staff, centre, cancellation),
         ];
     }
 
@@ -147,6 +148,35 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
                 EnglishTitle = "Draft activity",
             };
         }
+    }
+
+    /// <summary>Reports that findings have held, until they are published or the passages are removed.</summary>
+    private async Task<IEnumerable<WaitingTask>> HeldReportTasks(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var held = await readModel.Query(
+            $"""
+            SELECT activity FROM activity_label WHERE kind = {ActivityRows.ReviewerLabel} AND value = {centre.Value}
+            ORDER BY dated DESC, activity DESC LIMIT {(long)TaskPaging.PageSize}
+            """,
+            row => new ActivityId(row.Text("activity")),
+            cancellation
+        );
+        List<WaitingTask> tasks = [];
+        foreach (var id in held)
+        {
+            var findings = await grains.Proceedings(id).ListFindings(staff, cancellation);
+            var found = await grains.Activity(id).Get(staff, cancellation);
+            if (!findings.Value.IsDefaultOrEmpty && found.Value is { } activity)
+            {
+                tasks.Add(TaskOf(WaitingTypes.ReportFindings, activity, deadline: null));
+            }
+        }
+
+        return tasks;
     }
 
     private Task<ImmutableArray<ActivityId>> FindRecentlyChanged(

@@ -47,7 +47,7 @@ public class EventsInARestore
         activity: counted schedule_lost schedule_confirmed organisations_named organisers_told registration_closed
         activity: proposed organisers_invited organiser_accepted dates_offered dates_answered confirmed opened
         activity: held reported reason_corrected reshaping_seen seats_planned shares_released registered
-        activity: message_sent private_link_shown participants_notified
+        activity: message_sent private_link_shown participants_notified review_requested
         activity: participant_contacted call_undone repeats_converted members_invited removal_seen
         centre: created changed reopened
         consultation: discovered changed opened closed removal_seen response_begun section_written

@@ -15,13 +15,23 @@ public interface IActivityReporting : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Marks the activity as reported and makes its minutes public.</summary>
+    /// <summary>
+    /// Marks the activity as reported and makes its minutes public. While they have findings that no person confirms,
+    /// it returns <c>report.findings_open</c>, and the caller's organisation gets a task.
+    /// </summary>
+    /// <param name="confirmedFindings">The ids of the findings that the caller confirms.</param>
     [Alias("mark-as-reported")]
-    Task<Outcome<ActivityView>> MarkAsReported(Command command, long? basedOn, CancellationToken cancellation);
+    Task<Outcome<ActivityView>> MarkAsReported(
+        Command command,
+        long? basedOn,
+        ImmutableArray<string> confirmedFindings,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Marks the activity as held with its head count, and publishes its report if asked to, all or nothing. A draft
-    /// does not end a running activity, and a corrected count opens no evaluation. Idempotent.
+    /// does not end a running activity, and a corrected count opens no evaluation. Findings hold the report as in
+    /// <see cref="MarkAsReported"/>. Idempotent.
     /// </summary>
     [Alias("save-report")]
     Task<Outcome<ActivityView>> SaveReport(Command command, ReportStep report, CancellationToken cancellation);

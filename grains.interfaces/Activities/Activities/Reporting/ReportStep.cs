@@ -10,4 +10,8 @@ public sealed partial record ReportStep(HeadCount Counted, bool EndsActivity = f
     /// <summary>The expected revision; null for any.</summary>
     [Id(0)]
     public long? BasedOn { get; init; }
+
+    /// <summary>The ids of the findings that the caller confirms. Only a person's confirmations count.</summary>
+    [Id(1)]
+    public ImmutableArray<string> ConfirmedFindings { get; init; } = [];
 }

@@ -1,3 +1,5 @@
+using NetworkBackend.Proceedings;
+
 namespace NetworkBackend.Activities;
 
 /// <summary>The head count and the report of an activity that has taken place.</summary>
@@ -19,14 +21,63 @@ internal sealed partial class ActivityGrain : IActivityReporting
         }
     }
 
-    public Task<Outcome<ActivityView>> MarkAsReported(Command command, long? basedOn, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.MarkAsReported(command.By, basedOn, Clock.Now()), cancellation);
+    public Task<Outcome<ActivityView>> MarkAsReported(
+        Command command,
+        long? basedOn,
+        ImmutableArray<string> confirmedFindings,
+        CancellationToken cancellation
+    ) =>
+        PublishReport(
+            command,
+            it => it.MarkAsReported(command.By, basedOn, Clock.Now()),
+            confirmedFindings,
+            cancellation
+        );
 
-    public Task<Outcome<ActivityView>> SaveReport(Command command, ReportStep report, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.SaveReport(command.By, report, Clock.Now()), cancellation);
+    public Task<Outcome<ActivityView>> SaveReport(Command command, ReportStep report, CancellationToken cancellation)
+    {
+        return report.Publishes
+            ? PublishReport(command, Decide, report.ConfirmedFindings, cancellation)
+            : RecordOrganiserCommand(command, Decide, cancellation);
+
+        Decision<ActivityEvent> Decide(Activity activity) => activity.SaveReport(command.By, report, Clock.Now());
+    }
 
     public Task<Outcome<ImmutableArray<OriginCount>>> CountParticipantsByOrganisation(
         Caller by,
         CancellationToken cancellation
     ) => GetOrCreateParticipants().Views.CountByOrigin(by, cancellation);
+
+    /// <summary>Records a decision that publishes the report, unless findings of personal data hold it.</summary>
+    private async Task<Outcome<ActivityView>> PublishReport(
+        Command command,
+        Func<Activity, Decision<ActivityEvent>> decide,
+        ImmutableArray<string> confirmedFindings,
+        CancellationToken cancellation
+    )
+    {
+        await Journal.WaitForCommitsInFlight(cancellation);
+        var by = command.By;
+        var publisher = Committed.ReportPublisherFor(by);
+        var confirmed = ReportFindings.ValidConfirmations(by, confirmedFindings);
+        var hasFindings =
+            Committed.NeedsReportCheckFor(by)
+            && await GrainFactory.Proceedings(Id).HasUnconfirmedFindings(publisher, confirmed, cancellation);
+        var outcome = await RecordOrganiserCommand(
+            command,
+            it => Activity.HoldReport(decide(it), hasFindings),
+            cancellation
+        );
+        if (outcome.Refusal == ProceedingsRefusals.FindingsOpen)
+        {
+            await Record(
+                command.Step("review"),
+                it => it.RequestReportReview(publisher),
+                AppendExtras.SkipIfNoEvents,
+                cancellation
+            );
+        }
+
+        return outcome;
+    }
 }

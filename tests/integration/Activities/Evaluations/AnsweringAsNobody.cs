@@ -170,7 +170,10 @@ public class AnsweringAsNobody
             Assert.Equal("evaluation.no_results", (await evaluation.Results(Editor(Varres), none)).Refusal?.Code);
             Assert.Empty(await silo.Grains.EvaluationQueries.Compare(new("overall", new()), null, 10, none));
 
-            await silo.Grains.Activity(id).MarkAsReported(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
+            await silo
+                .Grains.Activity(id)
+                .MarkAsReported(new(Editor(Sagatun), "report", ""), null, [], none)
+                .Succeeds();
             Assert.Equal(3, (await evaluation.Results(Caller.Public, none)).Value!.Answered);
             Assert.False((await evaluation.Results(Editor(Varres), none)).Value!.IsFull);
             var compared = Assert.Single(

@@ -123,7 +123,7 @@ public class CorrectingMinutes
     }
 
     private static async Task Report(SiloHost silo) =>
-        await silo.Grains.Activity(id).MarkAsReported(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
+        await silo.Grains.Activity(id).MarkAsReported(new(Editor(Sagatun), "report", ""), null, [], none).Succeeds();
 
     private static async Task Write(
         IProceedingsGrain proceedings,

@@ -58,7 +58,7 @@ public class ReadingWhatCameOfIt
         await activity
             .MarkAsHeld(new(Editor(Sagatun), "hold", ""), new ActivityCompletion(BasedOn: null), none)
             .Succeeds();
-        await activity.MarkAsReported(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
+        await activity.MarkAsReported(new(Editor(Sagatun), "report", ""), null, [], none).Succeeds();
         Assert.All(await Minutes(proceedings, [Editor(Sagatun), kari, .. others]), it => Assert.True(it.Succeeded));
         Assert.Equal(
             "Mer enn vi tror.\n",
@@ -121,7 +121,7 @@ public class ReadingWhatCameOfIt
         await activity
             .MarkAsHeld(new(Editor(Sagatun), "hold", ""), new ActivityCompletion(BasedOn: null), none)
             .Succeeds();
-        await activity.MarkAsReported(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
+        await activity.MarkAsReported(new(Editor(Sagatun), "report", ""), null, [], none).Succeeds();
         var read = (await proceedings.Minutes(kari, none)).Value!;
         Assert.False(read.YouAgreed);
 

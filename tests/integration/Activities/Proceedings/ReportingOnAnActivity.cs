@@ -29,7 +29,7 @@ public class ReportingOnAnActivity
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Held(silo, clock);
-        await silo.Grains.Activity(id).MarkAsReported(By(Sagatun, "report"), null, none).Succeeds();
+        await silo.Grains.Activity(id).MarkAsReported(By(Sagatun, "report"), null, [], none).Succeeds();
         var proceedings = silo.Grains.Proceedings(id);
         var read = await proceedings.Minutes(Caller.Public, none);
         await proceedings.Agree(Of(1, "agree"), read.Value!.Minutes.Part.Hash, none).Succeeds();
@@ -113,7 +113,7 @@ public class ReportingOnAnActivity
             );
         }
 
-        await silo.Grains.Activity(id).MarkAsReported(By(Sagatun, "report"), null, none).Succeeds();
+        await silo.Grains.Activity(id).MarkAsReported(By(Sagatun, "report"), null, [], none).Succeeds();
         foreach (var format in Enum.GetValues<ActivityFileFormat>())
         {
             var file = (await proceedings.Report(Caller.Public, format, none)).Value!;

@@ -131,7 +131,7 @@ public class TakingATextOver
             .Grains.Activity(id)
             .MarkAsHeld(By(Sagatun, "hold"), new ActivityCompletion(BasedOn: null), none)
             .Succeeds();
-        await silo.Grains.Activity(id).MarkAsReported(By(Sagatun, "report"), null, none).Succeeds();
+        await silo.Grains.Activity(id).MarkAsReported(By(Sagatun, "report"), null, [], none).Succeeds();
         await update.CreateDraft(By(Bikuben, "late"), draft, none).Succeeds();
     }
 

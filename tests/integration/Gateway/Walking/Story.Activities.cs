@@ -173,7 +173,8 @@ internal sealed partial class Story
         }
 
         await Post($"{itemPath}/hold", new { attended = new { digital = 2 } }, tagOf: "*");
-        await Post($"{itemPath}/report", tagOf: "*");
+        await Get($"{itemPath}/findings");
+        await Post($"{itemPath}/report", new { confirmedFindings = Array.Empty<string>() }, tagOf: "*");
         await Post(
             $"{itemPath}/minutes/agree",
             new { hash = (await two.Get($"{itemPath}/minutes")).Text("hash") },

@@ -44,7 +44,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
             .Succeeds();
         await proceedings.Write(ByCentre, PartId.OfQuestion(1), 0, new("Hva er mulig?", "Mye."), none).Succeeds();
         await activity.MarkAsHeld(ByCentre, new ActivityCompletion(BasedOn: null), none).Succeeds();
-        await activity.MarkAsReported(ByCentre, null, none).Succeeds();
+        await activity.MarkAsReported(ByCentre, null, [], none).Succeeds();
         foreach (var code in (await evaluation.MakeCodes(ByCentre, 4, none)).Value)
         {
             await evaluation.Answer(ByCentre, code, [new("overall", 4, null)], none).Succeeds();

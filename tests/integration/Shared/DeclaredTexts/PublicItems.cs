@@ -168,7 +168,7 @@ internal sealed class PublicItems(IGrainFactory grains, Markers markers, SetCloc
 
         if (state == "reported")
         {
-            await AssertSucceeded(activity.MarkAsReported(By, null, default));
+            await AssertSucceeded(activity.MarkAsReported(By, null, [], default));
         }
 
         await Waiting.Until(() => activity.DispatchOutbox(default));

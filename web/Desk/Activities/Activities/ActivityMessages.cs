@@ -380,6 +380,16 @@ internal sealed class ActivityMessages : IDeskMessages
             "Den natta blir klokka stilt tilbake frå 3 til 2, så dette tidspunktet kjem to gonger. Skriv eit tidspunkt før 2 eller frå 3.",
             "The clocks go back from 03:00 to 02:00 that night, so this time occurs twice. Enter a time before 02:00, or 03:00 or later."),
         new(
+            "report.findings_open",
+            "Rapporten kan ha personopplysninger, som en ansatt må se på. Logg inn med din egen lenke, og prøv igjen.",
+            "Rapporten kan ha personopplysningar, som ein tilsett må sjå på. Logg inn med di eiga lenke, og prøv igjen.",
+            "A member of staff must check the report for personal data. Sign in with your own link, and try again."),
+        new(
+            "proceedings.findings_open",
+            "Endringen kan ha personopplysninger, som en ansatt må se på. Logg inn med din egen lenke, og prøv igjen.",
+            "Endringa kan ha personopplysningar, som ein tilsett må sjå på. Logg inn med di eiga lenke, og prøv igjen.",
+            "A member of staff must check this edit for personal data. Sign in with your own link, and try again."),
+        new(
             "activity.count_needs_end",
             "Aktiviteten er ikke over, så antallet kan ikke lagres ennå. Vent med det, eller avslutt aktiviteten.",
             "Aktiviteten er ikkje over, så talet kan ikkje lagrast enno. Vent med det, eller avslutt aktiviteten.",

@@ -29,7 +29,7 @@ internal static class FirstPageWords
         public string TaskButtonLabel(WaitingTask task) => task.Type switch
         {
             WaitingTypes.Call or WaitingTypes.Unheard or WaitingTypes.Untold => words["Åpne listen", "Opne lista", "Open list"],
-            WaitingTypes.Discussion or WaitingTypes.Findings => words["Se gjennom", "Sjå gjennom", "Review"],
+            WaitingTypes.Discussion or WaitingTypes.Findings or WaitingTypes.ReportFindings => words["Se gjennom", "Sjå gjennom", "Review"],
             WaitingTypes.OriginalChanged or WaitingTypes.SimilarUpdates => words["Se gjennom", "Sjå gjennom", "Review"],
             WaitingTypes.Signature or WaitingTypes.Application => words["Svar", "Svar", "Respond"],
             WaitingTypes.Reading or WaitingTypes.Joined => words["Les", "Les", "Read"],

@@ -170,6 +170,14 @@ public class FollowingTasks(AgeingSessions gateway)
         await Post($"{activity}/organisers/{partner}/remove", null);
         await _follower.Follow(partner, WaitingTypes.OrganiserRemoved, "Fagdag");
 
+        var past = await Create("/v1/activities", ExampleItems.Activity(owner, format: "digital", period: "2020-01"));
+        await Post($"{past}/confirm", null);
+        await Post($"{past}/hold", null);
+        var minutes = new { title = "Referat", text = "Til stede: Torunn Vikesland." };
+        await gateway.Operator.Put($"{past}/minutes", minutes, ("If-None-Match", "*")).IsStatus(201);
+        await gateway.Operator.Post($"{past}/report", null, IfMatch.Any).IsStatus(409);
+        await _follower.Follow(owner, WaitingTypes.ReportFindings, "Torunn Vikesland");
+
         _follower.AssertAllFollowed("activity");
     }
 

@@ -70,7 +70,10 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
                                 command,
                                 part,
                                 (int)expected,
-                                new(earlier.Part.Title, earlier.Text),
+                                new(earlier.Part.Title, earlier.Text)
+                                {
+                                    ConfirmedFindings = ReportForm.ReadConfirmedFindings(request),
+                                },
                                 cancellation
                             );
                             return written.Refusal;

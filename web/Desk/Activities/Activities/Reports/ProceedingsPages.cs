@@ -159,7 +159,7 @@ internal sealed class ProceedingsPages(
     {
         var request = edit.MergedRequest;
         var activity = model.Activity.Id;
-        var text = model.Form.ApplySubmittedChanges(request) with { ErasesEarlier = request.ErasesEarlierVersions };
+        var text = ReportForm.ReadText(model.Form, request);
         if (request.PressedButton != ActivityButtons.DraftUpdate)
         {
             var saved = await grains

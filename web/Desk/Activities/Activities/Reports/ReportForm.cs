@@ -23,6 +23,17 @@ internal static class ReportForm
     public static bool EndsActivity(DeskRequest request) =>
         request.PressedButton is ActivityButtons.MarkHeld or ActivityButtons.SaveCount or ActivityButtons.PublishReport;
 
+    /// <summary>The text to save, with the findings that its author has confirmed.</summary>
+    public static PartText ReadText(Form<PartText> form, DeskRequest request) =>
+        form.ApplySubmittedChanges(request) with
+        {
+            ErasesEarlier = request.ErasesEarlierVersions,
+            ConfirmedFindings = ReadConfirmedFindings(request),
+        };
+
+    public static ImmutableArray<string> ReadConfirmedFindings(DeskRequest request) =>
+        [.. PersonalDataQuestion.ReadConfirmedIds(request.SubmittedFields)];
+
     public static async Task<Form<PartText>> Load(
         DeskRequest request,
         ActivityView activity,

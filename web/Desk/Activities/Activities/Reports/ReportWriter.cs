@@ -109,7 +109,7 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
             return null;
         }
 
-        var text = model.Form.ApplySubmittedChanges(request) with { ErasesEarlier = request.ErasesEarlierVersions };
+        var text = ReportForm.ReadText(model.Form, request);
         var written = await grains
             .Proceedings(model.Activity.Id)
             .Write(request.CreateCommand(), PartId.Minutes, (int)edit.ExpectedVersion, text, cancellation);
@@ -124,6 +124,7 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
         ReportStep report = new(HeadCountFields.Read(request), ReportForm.EndsActivity(request), publishes)
         {
             BasedOn = hasConflicts ? NoRevision : activity.Revision,
+            ConfirmedFindings = ReportForm.ReadConfirmedFindings(request),
         };
 
         // Not the caller's token: a browser that leaves must not stop the form halfway.

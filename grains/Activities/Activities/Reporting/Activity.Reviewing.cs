@@ -1,0 +1,34 @@
+using NetworkBackend.Proceedings;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>A person reviews possible personal data in the minutes and group work before they become public.</summary>
+internal sealed partial record Activity
+{
+    /// <summary>The organisation whose request to publish the report was held by findings; null for none.</summary>
+    public OrganisationId? ReportReviewer { get; init; }
+
+    /// <summary>Refuses a decision that would publish a report with unconfirmed findings.</summary>
+    public static Decision<ActivityEvent> HoldReport(Decision<ActivityEvent> decision, bool hasFindings)
+    {
+        var publishes = decision.Events.Any(it => it is ActivityReported);
+        return publishes && hasFindings ? ProceedingsRefusals.FindingsOpen : decision;
+    }
+
+    /// <summary>An operator publishes for the owner.</summary>
+    public OrganisationId ReportPublisherFor(Caller by) => by.Organisation ?? Owner;
+
+    /// <summary>False if the caller's request cannot publish anything, so that the texts need not be read.</summary>
+    public bool NeedsReportCheckFor(Caller by) => Phase != ActivityPhase.Reported && CheckIsOrganiser(by) is null;
+
+    /// <summary>Gives an organiser's staff the task of reviewing the findings.</summary>
+    public Decision<ActivityEvent> RequestReportReview(OrganisationId reviewer)
+    {
+        if (Phase == ActivityPhase.Reported || ReportReviewer == reviewer)
+        {
+            return Decision.AlreadySo;
+        }
+
+        return new ReportReviewRequested(reviewer);
+    }
+}
