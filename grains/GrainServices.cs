@@ -12,6 +12,7 @@ using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Outbound;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Search;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.UnsavedTexts;
 using Orleans.Configuration;
 
@@ -39,6 +40,7 @@ internal static partial class GrainServices
         services.AddSingleton(it => new MailAvailability(it.GetRequiredService<IMailSender>().IsConfigured));
         services.AddScoped(typeof(IJournal<,>), typeof(GrainJournal<,>));
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, VersionCheckFilter>());
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, LinkReaderFilter>());
         services.AddPlacementDirector<OldestSiloPlacement, OldestSiloDirector>();
         AddSingletons(services);
         AddAllScoped(services);

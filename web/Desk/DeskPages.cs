@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Journals;
-using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Pasting;
 using NetworkBackend.Web.Desk.PersonalData;
@@ -113,9 +112,6 @@ internal sealed class DeskPages(
             );
         }
 
-        // Searches and autosaves store nothing for others to read.
-        var savesText = page is { MinimumRole: not Role.None, SkipsKeepingUnsavedText: false } && form.Count > 0;
-        form = savesText ? EnteredLinks.Clean(form) : form;
         request = request with { Context = request.Context with { SubmittedFields = form } };
         if (!page.NeedsRecentSignIn || !request.By.IsOldSession)
         {

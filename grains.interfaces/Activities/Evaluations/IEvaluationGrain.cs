@@ -1,5 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Calendars;
+using NetworkBackend.DeclaredTexts;
 
 namespace NetworkBackend.Evaluations;
 
@@ -86,7 +87,7 @@ public interface IEvaluationGrain : IActsWhenDue
     [Alias("redact")]
     Task<Outcome<EvaluationResults>> Redact(
         Command command,
-        string? text,
+        [Verbatim] string? text,
         string reason,
         CancellationToken cancellation
     );
@@ -97,8 +98,8 @@ public interface IEvaluationGrain : IActsWhenDue
     [Alias("redact-words")]
     Task<Outcome<EvaluationResults>> RedactWords(
         Command command,
-        string text,
-        ImmutableArray<string> words,
+        [Verbatim] string text,
+        [Verbatim] ImmutableArray<string> words,
         string reason,
         CancellationToken cancellation
     );

@@ -1,3 +1,5 @@
+using NetworkBackend.DeclaredTexts;
+
 namespace NetworkBackend.Requests;
 
 /// <summary>
@@ -17,7 +19,7 @@ public interface IRequestsGrain : IGrainWithStringKey
     /// <param name="words">The name, address or number.</param>
     /// <param name="cancellation">Cancels the wait.</param>
     [Alias("find"), ResponseTimeout("00:01:00")]
-    Task<Outcome<FoundPeople>> Find(Command command, string words, CancellationToken cancellation);
+    Task<Outcome<FoundPeople>> Find(Command command, [Verbatim] string words, CancellationToken cancellation);
 
     /// <summary>Returns everything about somebody. Ids of others are left out.</summary>
     [Alias("show")]

@@ -1,3 +1,4 @@
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Pictures;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
@@ -19,11 +20,12 @@ public interface IIntakeGrain : IGrainWithStringKey
     Task<TakenAs> Take(IncomingItem item, CancellationToken cancellation);
 
     /// <summary>Mirrors a post into the update with its address, or else with this id. Idempotent.</summary>
+    /// <param name="post">Passed on as it was sent. The update cleans the links of the texts that are new to it.</param>
     [Alias("mirror")]
     Task<Outcome<ExternalUpdate>> Mirror(
         Command command,
         UpdateId update,
-        ExternalPost post,
+        [Verbatim] ExternalPost post,
         CancellationToken cancellation
     );
 

@@ -1,3 +1,5 @@
+using NetworkBackend.DeclaredTexts;
+
 namespace NetworkBackend.Journals;
 
 /// <summary>A grain whose event log may have texts that people wrote.</summary>
@@ -25,5 +27,5 @@ public interface IErasesAgain : IGrainWithStringKey
     /// <summary>Takes away again what a step in <c>erased.log</c> took away after the backup. Safe to repeat.</summary>
     /// <returns>True if the command has changed something.</returns>
     [Alias("remove-again")]
-    Task<bool> RemoveAgain(Command command, string removal, CancellationToken cancellation);
+    Task<bool> RemoveAgain(Command command, [Verbatim] string removal, CancellationToken cancellation);
 }

@@ -1,4 +1,5 @@
 using NetworkBackend.Html;
+using NetworkBackend.Html.Converting;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources.Recognising;
@@ -113,8 +114,16 @@ internal sealed class PostMatcher(KnownItems knownItems, PostCopies copies, Lost
     /// <summary>The texts as they were sent, and as they would be stored.</summary>
     private static ImmutableArray<UpdateText> SentAndStoredTextsOf(OriginalPost post)
     {
-        var storedTexts = post.Texts.Select(it => it with { Body = RelativeLinks.MakeAbsolute(it.Body, post.Address) });
-        return post.Texts.AddRange(storedTexts);
+        var cleaned = post.Texts.Select(it =>
+            it with
+            {
+                Title = TypedLinks.RemoveReaders(it.Title),
+                Body = TypedLinks.RemoveReaders(it.Body),
+            }
+        );
+        var candidates = post.Texts.Union(cleaned).ToImmutableArray();
+        var storedTexts = candidates.Select(it => it with { Body = RelativeLinks.MakeAbsolute(it.Body, post.Address) });
+        return candidates.AddRange(storedTexts);
     }
 
     private async Task<PostMatch> MatchByAddress(

@@ -1,3 +1,4 @@
+using NetworkBackend.Html.Converting;
 using NetworkBackend.Sources.Finding;
 using Orleans.Concurrency;
 
@@ -47,12 +48,13 @@ internal sealed class SourceQueries(IReadModel readModel, ImportedPosts posts, F
 
     public async Task<Outcome<FoundFeed>> FindFeed(Caller by, FeedSearch search, CancellationToken cancellation)
     {
-        var refusal = by.MayEditFor(search.Centre) ? Source.CheckAddress(search.Address) : SourceRefusals.NotYours;
+        var address = TypedLinks.RemoveReaders(search.Address);
+        var refusal = by.MayEditFor(search.Centre) ? Source.CheckAddress(address) : SourceRefusals.NotYours;
         if (refusal is not null)
         {
             return refusal;
         }
 
-        return await finder.Find(new Uri(search.Address), cancellation);
+        return await finder.Find(new Uri(address), cancellation);
     }
 }

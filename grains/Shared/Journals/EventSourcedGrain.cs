@@ -9,7 +9,10 @@ namespace NetworkBackend.Shared.Journals;
 /// The base of grains whose state follows from their events. A grain without events is deactivated soon, so that
 /// requests for invented ids cost almost no memory.
 /// </summary>
-internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEvent> journal) : Grain, IErasesAgain
+internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEvent> journal)
+    : Grain,
+        IErasesAgain,
+        IHasCurrentTexts
     where TEvent : class
 {
     private const int ErasureAttempts = 5;
@@ -76,6 +79,13 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         }
 
         return outcome.Position > 0;
+    }
+
+    async Task<CurrentTexts> IHasCurrentTexts.LoadCurrentTexts()
+    {
+        // A grain that loads on demand has not done so yet.
+        await journal.Load(CancellationToken.None);
+        return await CurrentTexts.Load(Committed, journal.Stream, ServiceProvider.GetRequiredService<IEventStore>());
     }
 
     /// <summary>The current state with all that is committed; null if there is nothing.</summary>

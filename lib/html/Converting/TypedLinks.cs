@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Html.Converting;
@@ -6,12 +7,11 @@ namespace NetworkBackend.Html.Converting;
 /// <remarks>A link without tracking keeps its spelling, and so does the text around it.</remarks>
 internal static partial class TypedLinks
 {
-    /// <summary>The links that <see cref="Clean"/> would change, as they are written.</summary>
-    public static IEnumerable<string> FindTracked(string text) =>
-        from cell in SplitAtCellBorders(text)
-        from link in LinkPattern().Matches(cell)
-        where WithoutTracking(link.Value) is not null
-        select link.Value;
+    /// <summary>The parameters in which Outlook and Teams name a reader, also inside another site's redirect.</summary>
+    private static readonly SearchValues<string> readerParameters = SearchValues.Create(
+        ["data=", "data%3D", "ovuser=", "ovuser%3D"],
+        StringComparison.OrdinalIgnoreCase
+    );
 
     /// <param name="text">The text.</param>
     /// <param name="isKept">True for a link that must stay as it is written; null to clean all.</param>
@@ -26,12 +26,12 @@ internal static partial class TypedLinks
         }
     }
 
-    /// <summary>Cleans only the links that can hold a reader's address, in converted or imported text.</summary>
+    /// <summary>Cleans only the links that can hold a reader's address.</summary>
     public static string RemoveReaders(string text)
     {
         return MayHoldReader(text) ? Clean(text, isKept: link => !MayHoldReader(link)) : text;
 
-        static bool MayHoldReader(string written) => written.Contains("data=", StringComparison.Ordinal);
+        static bool MayHoldReader(string written) => written.AsSpan().ContainsAny(readerParameters);
     }
 
     /// <summary>Outside of tables, a bar can be part of any link.</summary>

@@ -16,7 +16,7 @@ public sealed partial record RegistrantDetails(
     [Text(320, ErasedBy.Deletion, Kind = TextKind.Email)] string? Email,
     [Text(40, ErasedBy.Deletion, Kind = TextKind.Telephone)] string? Phone,
     [Text(1000, ErasedBy.Deletion, Kind = TextKind.Paragraphs)] string? Note,
-    [Text(200, ErasedBy.Deletion)] string? ExternalId
+    [Text(200, ErasedBy.Deletion)] [field: Verbatim] string? ExternalId
 )
 {
     /// <summary>The answers to the questions that the activity asks; null if there are none.</summary>

@@ -1,3 +1,5 @@
+using NetworkBackend.DeclaredTexts;
+
 namespace NetworkBackend.Updates;
 
 /// <summary>A post as another website has it now.</summary>
@@ -7,7 +9,7 @@ namespace NetworkBackend.Updates;
 /// <param name="ErasesEarlier">True to erase what only earlier revisions have.</param>
 [GenerateSerializer, Immutable, Alias("external-post")]
 public sealed partial record ExternalPost(
-    string ExternalId,
+    [field: Verbatim] string ExternalId,
     UpdateDraft Draft,
     UpdateChangeKind Kind,
     bool ErasesEarlier

@@ -1,3 +1,5 @@
+using NetworkBackend.DeclaredTexts;
+
 namespace NetworkBackend.Updates;
 
 /// <summary>Updates that follow a post of another website.</summary>
@@ -9,8 +11,9 @@ public interface IUpdateMirroring : IGrainWithStringKey
     /// or merged update is never restored. An edited update is hidden if the item has lost words that it still has.
     /// Only the centre's import grain calls it. Idempotent.
     /// </summary>
+    /// <param name="news">The feed's reader has cleaned its links, and the intake knows it by its hash.</param>
     [Alias("import")]
-    Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation);
+    Task<Outcome<UpdateView>> Import(Command command, [Verbatim] ImportedNews news, CancellationToken cancellation);
 
     /// <summary>
     /// True if an import may add a picture. False once staff have edited or withdrawn the update, or erased anything.

@@ -1,3 +1,4 @@
+using NetworkBackend.Html.Converting;
 using NetworkBackend.Selections;
 using Orleans.Concurrency;
 
@@ -91,10 +92,11 @@ internal sealed class ConsultationQueries(
             ReadConsultation,
             cancellation
         );
+        var address = url is null ? null : TypedLinks.RemoveReaders(url);
         return
         [
             .. current.Where(it =>
-                it.Profile.Kind != JointTextKind.OpEd && HearingMatcher.IsSameHearing(it.Profile, url, reference)
+                it.Profile.Kind != JointTextKind.OpEd && HearingMatcher.IsSameHearing(it.Profile, address, reference)
             ),
         ];
     }

@@ -1,3 +1,4 @@
+using NetworkBackend.Html.Converting;
 using NetworkBackend.Shared.PersonalData;
 using NetworkBackend.Shared.Texts;
 
@@ -89,7 +90,8 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
         var accessRefusal = state.Response.IsBegun
             ? CheckCanReadResponse(by)
             : CheckCanRead(by) ?? state.CheckOwner(by, coordinates);
-        var (section, storedText, invalid) = ResponseTexts.PrepareSection(number, text);
+        var asSaved = (SectionText)CommandTexts.Map(text, TypedLinks.RemoveReaders)!;
+        var (section, storedText, invalid) = ResponseTexts.PrepareSection(number, asSaved);
         var refusal = accessRefusal ?? invalid;
         if (refusal is not null)
         {
@@ -108,7 +110,7 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
     )
     {
         var accessRefusal = CheckCanReadResponse(by) ?? JointResponse.CheckCanPreviewStatement(by, party);
-        var (words, _, invalid) = ResponseTexts.NormaliseTextForStorage(statement);
+        var (words, _, invalid) = ResponseTexts.NormaliseTextForStorage(TypedLinks.RemoveReaders(statement));
         var refusal = accessRefusal ?? invalid;
         if (refusal is not null)
         {

@@ -20,6 +20,7 @@ public class EveryOperation(RunningGateway gateway)
         "getAttendance",
         "listOwnRegistrations",
         "listGroupWork",
+        "listReportFindings",
         "getRecommendations",
     ];
 

@@ -172,6 +172,9 @@ public class SynchronisingMembers(RunningGateway gateway)
     {
         var (network, leader, centre) = await Coordinated();
         var (asked, key) = (await gateway.CreateMember(), ("Idempotency-Key", gateway.UniqueName("key")));
+        await gateway
+            .Operator.Put(At(network), List((await gateway.CreateCentre(), "coordinator", null)))
+            .IsStatus(200);
         var list = List((centre, "observer", null), (asked, "member", null));
         var first = await leader.Put(At(network), list, key);
         Assert.Equal(["role-changed active observer", "invited invited member"], Results(first));

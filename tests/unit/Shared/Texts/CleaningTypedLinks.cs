@@ -86,13 +86,21 @@ public class CleaningTypedLinks
     public void a_text_without_tracking_keeps_every_character(string typed) =>
         Assert.Equal(typed, TypedLinks.Clean(typed));
 
-    [Fact]
-    public void a_kept_link_stays_while_another_is_cleaned()
+    [Theory]
+    [InlineData(Wrapped, "https://kurs.example/a")]
+    [InlineData("https://x.sharepoint.com/K?e=1&ovuser=a1%2Ctone%40post.example", "https://x.sharepoint.com/K?e=1")]
+    [InlineData("https://x.sharepoint.com/K?e=1&XSDATA=MDV8", "https://x.sharepoint.com/K?e=1")]
+    [InlineData(
+        "https://l.facebook.com/l.php?u=https%3A%2F%2Fkurs.example%2Fa%3Fdata%3D05%257C02%257Ctone%2540post.example",
+        "https://kurs.example/a"
+    )]
+    public void removing_readers_leaves_the_other_links_as_they_are(string typed, string expected)
     {
-        const string Stored = "https://kurs.example/b?utm_source=brev";
+        const string Campaign = "https://kurs.example/b?utm_source=brev";
 
-        var cleaned = TypedLinks.Clean($"{Stored} {Wrapped}", TypedLinks.FindTracked($"Se {Stored}.").Contains);
+        var cleaned = TypedLinks.RemoveReaders($"{Campaign} {typed}");
 
-        Assert.Equal($"{Stored} https://kurs.example/a", cleaned);
+        Assert.Equal($"{Campaign} {expected}", cleaned);
+        Assert.Equal(cleaned, TypedLinks.RemoveReaders(cleaned));
     }
 }

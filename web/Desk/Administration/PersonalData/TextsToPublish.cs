@@ -1,3 +1,4 @@
+using NetworkBackend.Html.Converting;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 
@@ -23,9 +24,12 @@ internal sealed record TextsToPublish(ImmutableArray<PublicText> Texts, Immutabl
     /// <summary>True for a joint text, whose own findings cover all but the encoded addresses of links.</summary>
     public bool AsksOnlyAboutLinks { get; init; }
 
-    /// <summary>Texts that are in the form.</summary>
+    /// <summary>Texts that are in the form, as a grain would store them.</summary>
     public static TextsToPublish FromFormTexts(ImmutableArray<string> before, params IEnumerable<string> texts) =>
-        new([.. texts.Where(text => text.Length > 0).Select(text => new PublicText(text))], before);
+        new(
+            [.. texts.Where(text => text.Length > 0).Select(text => new PublicText(TypedLinks.RemoveReaders(text)))],
+            before
+        );
 
     /// <summary>The reason why a day is different.</summary>
     public static Task<TextsToPublish?> FromExceptionReason(DeskRequest request, CancellationToken _) =>

@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Http;
-using NetworkBackend.Html.Converting;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
@@ -173,9 +172,8 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
             return await List(request.WithError(found.Refusal), cancellation);
         }
 
-        // The field has passed the link cleaner, like all others.
         var feed = found.Value;
-        if (feed.NeedsConfirmation && request.ReadText(ConfirmedFeedField) != TypedLinks.Clean(feed.Address))
+        if (feed.NeedsConfirmation && request.ReadText(ConfirmedFeedField) != feed.Address)
         {
             var question = await Render(request, feed, cancellation);
             return question with { StatusCode = StatusCodes.Status422UnprocessableEntity };

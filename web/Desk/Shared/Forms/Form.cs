@@ -1,5 +1,6 @@
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
+using NetworkBackend.Html.Converting;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
@@ -130,14 +131,18 @@ public abstract class Form
         var contacts = FlattenedInputs
             .Where(it => it.Type is InputType.Tel or InputType.Email)
             .Select(it => $"Telefon {it.ReadSubmittedText(request)}");
-        return TextsToPublish.FromFormTexts(
-            [
-                IsPublic ? string.Join("\n\n", texts.Select(it => it.DisplayValue)) : "",
-                .. contacts,
-                .. KnownPublicTexts,
-            ],
-            string.Join("\n\n", texts.Select(it => it.ReadSubmittedText(request)))
+        var published = string.Join("\n\n", texts.Select(ReadTextAsSaved));
+        return new(
+            published.Length > 0 ? [new PublicText(published)] : [],
+            [IsPublic ? string.Join("\n\n", texts.Select(it => it.DisplayValue)) : "", .. contacts, .. KnownPublicTexts]
         );
+
+        // Nobody is asked about the reader of a link, unless the text is unchanged and therefore keeps it.
+        string ReadTextAsSaved(Field field)
+        {
+            var text = field.ReadSubmittedText(request);
+            return text == field.DisplayValue ? text : TypedLinks.RemoveReaders(text);
+        }
     }
 }
 

@@ -94,9 +94,6 @@ public sealed class FormState(
                 ]
             );
 
-    /// <summary>The value of <see cref="EnteredLinks.StoredField"/>.</summary>
-    internal string StoredLinkDigests => EnteredLinks.DigestsOfStored(_inputs.Values);
-
     private bool HasVisibleInput => _inputs.Values.Any(it => it.Type != InputType.Hidden);
 
     /// <summary>Returns the values that an input shows, and opens its fold if they are not the stored ones.</summary>
