@@ -35,8 +35,8 @@ internal static class ClosingApiRules
             exception with `PATCH /v1/centres/{id}/hours`.
 
             Each other cancellation on these days needs a choice, if the key can undo it. `closing.choice_missing` names
-            the items. `goesAhead: true` undoes the cancellation: participants keep their seats, and get one message. An
-            activity cannot return after its start.
+            the items. `goesAhead: true` undoes the cancellation, also during shorter hours: participants keep their seats,
+            and get one message. An activity cannot return after its start.
             """
         );
 }

@@ -70,6 +70,10 @@ public sealed partial record ProgrammeEntry(
     [Id(4)]
     public string RowKey { get; init; } = "";
 
+    /// <summary>True if it follows the house's hours, and the house is closed or has shorter hours then.</summary>
+    [Id(5)]
+    public bool IsOutsideHours { get; init; }
+
     /// <summary>True if a closing or shorter hours concern it.</summary>
     public bool IsAffectedByClosing => Closing != ClosingEffect.None && (IsOwn || IsInHouse);
 

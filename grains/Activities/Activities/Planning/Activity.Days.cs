@@ -83,9 +83,12 @@ internal sealed partial record Activity
             return refusal;
         }
 
-        return MeetingDaysOrPeriod()
-            .Where(it => it.Ends > now && request.Days.Contains(it.Day))
-            .Select(it => new OverruledClosing(Owner, it.Day))
+        // A cancelled evening is exempted before it returns, so that its participants get one message.
+        var coming = MeetingDaysOrPeriod().Where(it => it.Ends > now).Select(it => it.Day);
+        var dropped = (CourseHistory?.Dropped ?? []).Select(it => it.Day);
+        return request
+            .Days.Intersect(coming.Concat(dropped))
+            .Select(day => new OverruledClosing(Owner, day))
             .Except(ScheduleDoubts.Overruled)
             .Select(it => new ClosingOverruled(it, GoesOn: true, now))
             .ToImmutableArray<ActivityEvent>();

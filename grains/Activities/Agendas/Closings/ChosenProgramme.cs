@@ -42,12 +42,12 @@ internal sealed class ChosenProgramme(ImmutableArray<ProgrammeEntry> entries, Im
             ? ClosingRefusals.ChoiceImpossible(choice.Item)
             : null;
 
-    private static bool Names(ProgrammeChoice choice, ProgrammeEntry entry) =>
+    private static bool NamesEntry(ProgrammeChoice choice, ProgrammeEntry entry) =>
         entry.IsOwn && (choice.Item == entry.Item || choice.Item == entry.Occurrence.Activity?.Id.Value);
 
     /// <summary>A group's own time reappears when its activity is cancelled, and shares its choice.</summary>
     private ProgrammeChoice? ChoiceFor(ProgrammeEntry entry) =>
-        choices.FirstOrDefault(it => Names(it, entry))
+        choices.FirstOrDefault(it => NamesEntry(it, entry))
         ?? choices.FirstOrDefault(it => EntriesOf(it).Any(named => IsSameRow(named, entry)));
 
     private static bool IsSameRow(ProgrammeEntry one, ProgrammeEntry other) =>
@@ -56,5 +56,6 @@ internal sealed class ChosenProgramme(ImmutableArray<ProgrammeEntry> entries, Im
     private bool IsContradicted(ProgrammeChoice choice) =>
         choices.Any(it => it.Item == choice.Item && it.GoesAhead != choice.GoesAhead);
 
-    private IEnumerable<ProgrammeEntry> EntriesOf(ProgrammeChoice choice) => entries.Where(it => Names(choice, it));
+    private IEnumerable<ProgrammeEntry> EntriesOf(ProgrammeChoice choice) =>
+        entries.Where(it => NamesEntry(choice, it));
 }

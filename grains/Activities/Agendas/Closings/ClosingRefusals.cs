@@ -7,6 +7,9 @@ internal static class ClosingRefusals
         RefusalKind.Stale, "closing.overtaken", "The hours or the programme of these days have changed since they were read. Read them again.");
     public static Refusal NoReason { get; } = new(
         RefusalKind.Invalid, "closing.no_reason", "The participants of a cancelled activity read why. Send a `reason`.");
+    public static Refusal NotClosed { get; } = new(
+        RefusalKind.Conflict, "closing.not_closed",
+        "These days are open, with hours of their own. To give them the usual hours, remove their exception with `PATCH /v1/centres/{id}/hours`.");
     public static Refusal OutOfScope { get; } = new(
         RefusalKind.Forbidden, "closing.out_of_scope",
         "A choice for an activity needs the permission `activities.write`, and one for an offering needs `offerings.write`. Use such a key, or leave the choice out.");

@@ -50,6 +50,7 @@ internal sealed class ClosingRun(IGrainFactory grains, OrganisationId organisati
 
         ReopeningPlan plan = new(reopening, await Read(reopening.Scope), clock.Now());
         await Send(plan.GroupRestorations);
+        await Send(plan.Exemptions);
         await grains.HouseWatch.CatchUp(CancellationToken.None);
         await Send(plan.ActivityRestorations);
         if (reopening.House is not null)

@@ -21,13 +21,18 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
     public Task<Outcome<ClosingResult>> Close(Command command, DayClosing closing, CancellationToken cancellation)
     {
         AcceptedClosing accepted = new(command, closing, Reopening: null);
-        return Execute(accepted, closing.BasedOn, () => Check(command.By, closing, cancellation), cancellation);
+        return Execute(accepted, closing.BasedOn, () => CheckClosing(command.By, closing, cancellation), cancellation);
     }
 
     public Task<Outcome<ClosingResult>> Reopen(Command command, DayReopening reopening, CancellationToken cancellation)
     {
         AcceptedClosing accepted = new(command, Closing: null, reopening);
-        return Execute(accepted, reopening.BasedOn, () => Check(command.By, reopening, cancellation), cancellation);
+        return Execute(
+            accepted,
+            reopening.BasedOn,
+            () => CheckReopening(command.By, reopening, cancellation),
+            cancellation
+        );
     }
 
     public async Task<Outcome<ScopedProgramme>> Read(Caller by, ClosingScope scope, CancellationToken cancellation) =>
@@ -74,7 +79,7 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
         return new(await TryFinish(accepted), Refusal: null, Position: 0, Replayed: wasAccepted.Value);
     }
 
-    private async Task<Refusal?> Check(Caller by, DayClosing closing, CancellationToken cancellation)
+    private async Task<Refusal?> CheckClosing(Caller by, DayClosing closing, CancellationToken cancellation)
     {
         var hours = await LoadHours(cancellation);
         var programme = await Read(by, closing.Scope, hours, cancellation);
@@ -92,7 +97,7 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
             : CheckReason(closing) ?? new ClosingPlan(closing, programme.Value).Check(by, hours?.Hours.Week);
     }
 
-    private async Task<Refusal?> Check(Caller by, DayReopening reopening, CancellationToken cancellation)
+    private async Task<Refusal?> CheckReopening(Caller by, DayReopening reopening, CancellationToken cancellation)
     {
         var hours = await LoadHours(cancellation);
         if (reopening.House is { } house && (CheckDays(house) ?? CheckExists(hours)) is { } refusal)
@@ -140,7 +145,7 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            Interrupted(e, Stream);
+            LogInterruption(e, Stream);
             return new(IsFinished: false, Chosen: [], Skipped: null);
         }
     }
@@ -184,5 +189,5 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
         Level = LogLevel.Warning,
         Message = "A closing or reopening of {Stream} was interrupted; it is continued"
     )]
-    private partial void Interrupted(Exception error, string stream);
+    private partial void LogInterruption(Exception error, string stream);
 }

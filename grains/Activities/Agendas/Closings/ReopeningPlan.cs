@@ -18,6 +18,24 @@ internal sealed class ReopeningPlan(DayReopening reopening, ScopedProgramme prog
         group entry by offering.Id into dates
         select ClosingStep.RestoreGroup(dates.Key, dates);
 
+    /// <summary>What staff bring back takes place, also if the house has shorter hours or stays closed.</summary>
+    public IEnumerable<ClosingStep> Exemptions
+    {
+        get
+        {
+            var goingAhead = programme.Entries.Where(NeedsExemption).ToArray();
+            var activities = ChosenProgramme
+                .DaysByActivity(goingAhead)
+                .Select(it => ClosingStep.ExemptActivity(it.Activity.Id, it.Days));
+            var groups =
+                from entry in goingAhead
+                where entry.OfferingFollowsHours && !HasUnchosenTimeOnSameDay(entry)
+                group entry by entry.Occurrence.Offering!.Id into dates
+                select ClosingStep.ExemptGroup(dates.Key, dates, goesOn: true);
+            return activities.Concat(groups);
+        }
+    }
+
     public IEnumerable<ClosingStep> ActivityRestorations =>
         from item in ChosenProgramme.DaysByActivity(Returning)
         let words = new AnnouncementWords(item.Activity.Profile.Language)
@@ -53,9 +71,43 @@ internal sealed class ReopeningPlan(DayReopening reopening, ScopedProgramme prog
     {
         var refusal = _chosen.CheckChoices(by) ?? _chosen.CheckPossible(IsImpossible) ?? CheckAllAreChosen(by);
         var isOutdated = reopening.BasedOn is { } version && version != programme.Version;
-        var isFulfilled = refusal is null && !Returning.Any() && !ChangesHours(storedHours);
-        return isOutdated && !isFulfilled ? ClosingRefusals.Overtaken : refusal;
+        var changesNothing = refusal is null && !Returning.Any() && !ChangesHours(storedHours);
+        if (isOutdated)
+        {
+            return changesNothing ? null : ClosingRefusals.Overtaken;
+        }
+
+        return changesNothing && LeavesOtherHours(storedHours) ? ClosingRefusals.NotClosed : refusal;
     }
+
+    /// <summary>Its sender would otherwise believe that the usual hours are back.</summary>
+    private bool LeavesOtherHours(CentreHours? hours)
+    {
+        if (reopening.House is not { RemovesException: false } house || hours is null)
+        {
+            return false;
+        }
+
+        var usual = hours.Week with { Exceptions = [] };
+        var days = new Period(house.From, house.Until).Days;
+        return days.Any(day => !hours.Week.ScheduleOn(day).Times.SequenceEqual(usual.ScheduleOn(day).Times));
+    }
+
+    /// <summary>A group has already returned if a crash has interrupted the reopening.</summary>
+    private bool NeedsExemption(ProgrammeEntry entry)
+    {
+        var isChosen = _chosen.GoesAhead(entry) == true && reopening.Scope.Includes(entry);
+        return isChosen && entry.IsOutsideHours && (CanReturn(entry) || WaitsForChoice(entry));
+    }
+
+    /// <summary>An exemption is for a whole day, and must not bring back a time that nobody has chosen.</summary>
+    private bool HasUnchosenTimeOnSameDay(ProgrammeEntry entry) =>
+        programme
+            .Entries.Where(it => it.Item == entry.Item && it.Occurrence.Day == entry.Occurrence.Day)
+            .Any(it => WaitsForChoice(it) && !reopening.Scope.Includes(it));
+
+    private static bool WaitsForChoice(ProgrammeEntry entry) =>
+        entry is { IsOpenToChoice: true, Closing: ClosingEffect.InDoubt or ClosingEffect.Cancelled };
 
     /// <summary>People would otherwise read that the house is open, and nobody would think of their course.</summary>
     private Refusal? CheckAllAreChosen(Caller by)

@@ -81,11 +81,15 @@ internal sealed class OwnProgramme
             : offeringFollowsHours && offering!.IsAtCentre;
         var followsHours = occurrence.Activity is null ? offeringFollowsHours : isInHouse;
         var isHouseClosed = VenueClosings.FirstClosingDuring(_house, RemainingDaysOf(occurrence)) is not null;
+        var hasShorterHours =
+            VenueClosings.FindFor(_house, occurrence.Day, occurrence.Starts, occurrence.Ends) is not null;
+        var isOutsideHours = followsHours && (isHouseClosed || hasShorterHours);
         var isOwn = occurrence.Centres[0] == _organisation;
         var group = GroupOf(occurrence, isOwn);
         var item = group?.Id.Value ?? occurrence.Activity!.Id.Value;
-        return new(occurrence, day, isOwn, EffectOfClosing(occurrence, followsHours, isHouseClosed))
+        return new(occurrence, day, isOwn, EffectOfClosing(occurrence, followsHours, isHouseClosed, isOutsideHours))
         {
+            IsOutsideHours = isOutsideHours,
             IsInHouse = isInHouse,
             OfferingFollowsHours = offeringFollowsHours,
             IsHouseClosed = isHouseClosed,
@@ -159,7 +163,12 @@ internal sealed class OwnProgramme
             : new(occurrence.Day, occurrence.Day);
     }
 
-    private ClosingEffect EffectOfClosing(Occurrence occurrence, bool followsHours, bool isHouseClosed)
+    private ClosingEffect EffectOfClosing(
+        Occurrence occurrence,
+        bool followsHours,
+        bool isHouseClosed,
+        bool isOutsideHours
+    )
     {
         if (followsHours && occurrence.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours)
         {
@@ -170,9 +179,7 @@ internal sealed class OwnProgramme
             ExceptionOf(occurrence) is { DespiteClosing: true }
             || occurrence.Activity?.Doubts.Overruled.Contains(new OverruledClosing(_organisation, occurrence.Day))
                 == true;
-        var hasShorterHours =
-            VenueClosings.FindFor(_house, occurrence.Day, occurrence.Starts, occurrence.Ends) is not null;
-        if (followsHours && isExempt && (isHouseClosed || hasShorterHours))
+        if (isExempt && isOutsideHours)
         {
             return ClosingEffect.Exempt;
         }

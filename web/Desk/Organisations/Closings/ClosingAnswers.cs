@@ -40,7 +40,8 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
         if (DescribeFailure(request, outcome) is { } failure)
         {
             var current = await question.WithProgramme(request, cancellation);
-            return await Ask(request.WithError(failure), current.Value ?? question, cancellation);
+            var again = (current.Value ?? question) with { IsOvertaken = outcome.Refusal?.Kind == RefusalKind.Stale };
+            return await Ask(request.WithError(failure), again, cancellation);
         }
 
         var message = question switch

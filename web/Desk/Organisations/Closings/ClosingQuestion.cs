@@ -26,6 +26,9 @@ public sealed record ClosingQuestion(string FormPath, ClosingScope Query)
     /// <summary>True if the form of the opening hours has led here, so that its fields are sent again.</summary>
     public bool RepeatsHoursForm { get; init; }
 
+    /// <summary>True if a colleague has changed the programme since the submitted form was shown.</summary>
+    public bool IsOvertaken { get; init; }
+
     /// <summary>The key of the one row to cancel, while the house stays as it is; null for a closing.</summary>
     internal string? OnlyRow => Query.OnlyRow;
 
@@ -42,7 +45,7 @@ public sealed record ClosingQuestion(string FormPath, ClosingScope Query)
     /// <summary>Null if staff have to choose.</summary>
     internal string? PreselectedFor(ProgrammeRow row)
     {
-        if (row.Entries.All(it => it.Closing == ClosingEffect.Exempt))
+        if (row.IsExempt)
         {
             return ChoiceFields.GoAhead;
         }

@@ -12,6 +12,9 @@ public sealed record ProgrammeRow(string Key, ImmutableArray<ProgrammeEntry> Ent
 {
     internal Occurrence First => Entries[0].Occurrence;
 
+    /// <summary>True if staff have said that it goes ahead although the house is closed.</summary>
+    internal bool IsExempt => Entries.All(it => it.Closing == ClosingEffect.Exempt);
+
     internal IEnumerable<ActivityView> Activities =>
         Entries.Select(it => it.Occurrence.Activity).OfType<ActivityView>().DistinctBy(it => it.Id);
 

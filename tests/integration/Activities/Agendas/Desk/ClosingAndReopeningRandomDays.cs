@@ -104,7 +104,7 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
         foreach (var overtaken in forms.Where(it => !it.GoingAhead.SequenceEqual(saved.GoingAhead)))
         {
             overtaken.Staff.Shows("Noen har endret dette");
-            overtaken.AssertChoicesAreKept();
+            overtaken.AssertChoicesAreKeptUnlessSettled();
         }
 
         await saved.Submit();
@@ -189,12 +189,14 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
             return Staff.Press(button, [.. Rows.Select(it => ($"valg-{it.Key}", (object?)ChoiceFor(it)))]);
         }
 
-        public void AssertChoicesAreKept()
+        public void AssertChoicesAreKeptUnlessSettled()
         {
             foreach (var row in Rows.Where(it => Staff.Page.QuerySelector($"[name='valg-{it.Key}']") is not null))
             {
                 var chosen = Staff.Page.QuerySelector($"[name='valg-{row.Key}'][checked]");
-                Assert.Equal(ChoiceFor(row), chosen?.GetAttribute("value"));
+                var notes = chosen?.Closest("fieldset")!.TextContent ?? "";
+                var isSettled = notes.Contains("Dere har valgt at det går likevel", StringComparison.Ordinal);
+                Assert.Equal(isSettled ? "likevel" : ChoiceFor(row), chosen?.GetAttribute("value"));
             }
         }
 

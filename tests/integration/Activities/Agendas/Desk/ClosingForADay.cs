@@ -48,7 +48,7 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task an_overtaken_form_changes_nothing_until_it_is_sent_again()
+    public async Task an_overtaken_form_changes_nothing_and_is_shown_again_with_the_colleagues_choice()
     {
         var film = await _day.AddActivity("Kino", 18);
         await _day.FollowFromFirstPage("Steng i dag");
@@ -62,7 +62,8 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
         Staff.Shows("Dere har valgt at det går likevel.");
         Assert.Equal("Vannlekkasje", Staff.Page.QuerySelector("[name=grunn]")!.TextContent.Trim());
         Assert.Equal("on", await _day.StateOf(film));
-        await Staff.Press(Close);
+        Assert.Equal("likevel", Staff.Page.QuerySelector("[type=radio][checked]")!.GetAttribute("value"));
+        await Staff.Press(Close, ($"valg-{film}", "avlys"));
         Assert.Equal("cancelled", await _day.StateOf(film));
     }
 

@@ -85,6 +85,51 @@ public sealed class ReopeningDays(FailingCommands gateway) : IAsyncLifetime
         Assert.Equal("on", await _day.StateOf(course, 10));
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task an_undone_cancellation_goes_ahead_with_one_message_also_outside_the_hours(bool isClosed)
+    {
+        var course = await _day.AddActivity("Kurs", 13, [0, 7, 14]);
+        var film = await _day.AddActivity("Kino", 14);
+        var group = await _day.AddGroup("Kafé", 13);
+        var mailbox = gateway.Mailbox("liv");
+        await _day.AddParticipant(course, "Liv Prøve", mailbox);
+        var link = await gateway.WaitForMailedLink(mailbox);
+        await Staff.Open(_day.Home);
+        await Staff.Open(Staff.Page.QuerySelector($"a[href$='{group}~1300']")!.GetAttribute("href")!);
+        await Staff.Press("Avlys");
+        var closing = new
+        {
+            date = DateOf(0),
+            times = isClosed ? [] : new[] { new { starts = "10:00", ends = "12:00" } },
+            reason = "Personalmøte",
+            choices = new[] { course, film }.Select(item => new { item, goesAhead = false }),
+        };
+        await gateway.Operator.Post($"{Hours}/close", closing).IsStatus(200);
+        await gateway.WaitForMail(mailbox, 2);
+
+        for (var undone = 0; undone < 3; undone++)
+        {
+            await _day.FollowFromFirstPage("Angre");
+            await Staff.Press("Angre avlysningen");
+        }
+
+        await Assert.AllAsync([course, film, group], async id => Assert.Equal("on", await _day.StateOf(id)));
+        var mail = await gateway.WaitForMail(mailbox, 3);
+        Assert.StartsWith("Blir noe av likevel", mail.Subject, StringComparison.Ordinal);
+        var ownPage = await gateway.ReadPageBehind(link);
+        Assert.Contains("Endret etter påmeldingen: om det blir noe av.", ownPage, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_reopening_that_would_only_leave_shorter_hours_gets_409()
+    {
+        var shorter = new { date = DateOf(1), times = new[] { new { starts = "10:00", ends = "12:00" } } };
+        await gateway.Operator.Post($"{Hours}/close", shorter).IsStatus(200);
+
+        await gateway.Operator.Post($"{Hours}/reopen", new { date = DateOf(1) }).IsProblem(409, "closing.not_closed");
+        await gateway.Operator.Post($"{Hours}/reopen", new { date = DateOf(2) }).IsStatus(200);
+    }
+
     private string DateOf(int daysLater) => $"{_day.Today.AddDays(daysLater):O}";
 
     private async Task CloseAndCancel(string item, int first, int last)
