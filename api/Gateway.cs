@@ -128,7 +128,6 @@ internal static class Gateway
         app.UseMiddleware<CanonicalUrlMiddleware>();
         app.UseRouting();
         app.UseMiddleware<PathCaseValidationMiddleware>();
-        app.UseMiddleware<DeprecationMiddleware>();
         app.UseMiddleware<DemoLoadingMiddleware>();
         app.UseMiddleware<OutageMiddleware>();
         app.UseMiddleware<DeskSessionMiddleware>();

@@ -15,7 +15,6 @@ namespace NetworkBackend.Api;
 
 /// <summary>
 /// Says which of two similar operations to use, and where resources differ although a reader expects them to agree.
-/// Programs rely on all of these, so none is changed or deprecated.
 /// </summary>
 internal static class OverlapApiRules
 {

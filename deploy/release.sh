@@ -15,9 +15,9 @@
 #
 # If the pages have changed, retake the README's pictures with bash deploy/pictures.sh.
 #
-# After the release, run the test ChangingEachField, which edits each released API field in turn. A newly released
-# field that is not a plain string, Boolean or enum needs a test value in
-# tests/integration/Gateway/Conventions/fields.json.
+# After the release, empty the list of announced breaks in BreakingNobody. Run the test ChangingEachField, which edits
+# each released API field in turn. A newly released field that is not a plain string, Boolean or enum needs a test value
+# in tests/integration/Gateway/Conventions/fields.json.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 

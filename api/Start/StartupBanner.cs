@@ -13,15 +13,14 @@ namespace NetworkBackend.Api.Start;
 /// database while requests are served, and then prints the start banner. Hosted services start in the order of their
 /// registration: the silo, this one, and finally the web server.
 /// </summary>
-internal sealed partial class StartupBanner(
+internal sealed class StartupBanner(
     IServiceProvider services,
     IServer server,
     StartOptions options,
     IHostApplicationLifetime lifetime,
     ServerLifecycleState lifecycle,
     Readiness readiness,
-    TimeProvider clock,
-    ILogger<StartupBanner> log
+    TimeProvider clock
 ) : IHostedLifecycleService
 {
     private SiloStartSummary? _started;
@@ -72,11 +71,6 @@ internal sealed partial class StartupBanner(
     private void MarkStartedAndPrintBanner(SiloStartSummary? started)
     {
         lifecycle.MarkStarted(clock.GetTimestamp());
-        if (options.Engine is not null || options.EngineReason is not null)
-        {
-            LogEngineIgnored();
-        }
-
         if (started is null)
         {
             Console.WriteLine(
@@ -168,10 +162,4 @@ internal sealed partial class StartupBanner(
             ? $"{bound.Scheme}://localhost:{bound.Port}"
             : bound.AbsoluteUri.TrimEnd('/');
     }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "The options --engine and --engine-reason have no effect: Orleans always hosts the grains. They can be left out."
-    )]
-    private partial void LogEngineIgnored();
 }

@@ -83,12 +83,10 @@ build_previous_release() {
   elif ! git -C "$root" cat-file -e "$commit" 2>/dev/null; then
     export NETWORK_TEST_NO_PREVIOUS="this repository does not have $commit, the commit of the last release"
   elif ! { mkdir -p "$work/previous" && git -C "$root" archive "$commit" | tar -x -C "$work/previous" \
-    && dotnet build "$work/previous/api/api.csproj" -c Release -p:Engine=Orleans -p:RunAnalyzers=false -nodeReuse:false -v quiet --nologo >"$work/previous.log" 2>&1; }; then
+    && dotnet build "$work/previous/api/api.csproj" -c Release -p:RunAnalyzers=false -nodeReuse:false -v quiet --nologo >"$work/previous.log" 2>&1; }; then
     fail "the last release could not be built"$'\n'"$(grep -E 'error' "$work/previous.log" | sort -u | head -n 5)"
     export NETWORK_TEST_NO_PREVIOUS="$commit could not be built"
   else
-    # Releases up to 0.2.0 have the name of their engine in the path.
-    NETWORK_TEST_PREVIOUS=$(dirname "$(find "$work/previous/api/bin" -path '*/Release/net10.0/NetworkBackend.Api.dll' | head -n 1)")
-    export NETWORK_TEST_PREVIOUS
+    export NETWORK_TEST_PREVIOUS="$work/previous/api/bin/Release/net10.0"
   fi
 }

@@ -42,9 +42,7 @@ internal sealed class StorageStart(
             await restore.BeginEpochOrVerify(cancellation);
             await terms.RunIfDue(cancellation, progress);
             await rebuild.RebuildIfDue(cancellation, progress);
-            await outbox.DeliverAll(cancellation);
-            await joint.RemoveUnsharedUpdates(cancellation);
-            await summaries.RunIfDue();
+            await RepairEarlierData(cancellation);
             _ready.TrySetResult();
             return new StorageStartResult(version, fresh);
         });
@@ -68,11 +66,17 @@ internal sealed class StorageStart(
             await restore.VerifyUnlessRestoreDeclared(cancellation);
             await terms.RunIfDue(cancellation, progress);
             var rebuilt = await rebuild.RebuildIfDue(cancellation, progress) > 0;
-            await outbox.DeliverAll(cancellation);
-            await joint.RemoveUnsharedUpdates(cancellation);
-            await summaries.RunIfDue();
+            await RepairEarlierData(cancellation);
             return (applied.ToImmutableArray(), rebuilt);
         });
+
+    /// <summary>Corrects what earlier releases have stored. Each repair does nothing once it has run.</summary>
+    private async Task RepairEarlierData(CancellationToken cancellation)
+    {
+        await outbox.DeliverAll(cancellation);
+        await joint.RemoveUnsharedUpdates(cancellation);
+        await summaries.RunIfDue();
+    }
 
     private async Task<(int Version, bool Fresh)> OpenAndMigrate(
         Action<MigrationScript>? applied,

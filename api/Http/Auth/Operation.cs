@@ -37,9 +37,6 @@ internal sealed record Operation(
     /// <summary>Whether it needs <c>If-Match</c>.</summary>
     public PreconditionRule Precondition { get; init; }
 
-    /// <summary>True if releases before 0.3.0 could return 202 while feeds were still changing.</summary>
-    public bool MayBePending { get; init; }
-
     /// <summary>True for a creation that returns 200 for something that existed before.</summary>
     public bool MayBeThere { get; init; }
 
@@ -71,9 +68,6 @@ internal sealed record Operation(
 
     /// <summary>True if another standard defines the requests (WebSub, server-sent events).</summary>
     public bool IsProtocol { get; init; }
-
-    /// <summary>The dates of its deprecation, which each response contains; null for none.</summary>
-    public Deprecation? Deprecated { get; init; }
 
     /// <summary>A read; public unless it is <see cref="WithAccess"/> certain roles.</summary>
     public static Operation CreateRead(string name, string summary, string? permission = null) =>

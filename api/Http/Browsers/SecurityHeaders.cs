@@ -26,7 +26,7 @@ internal static class SecurityHeaders
     private static readonly StringValues ownSite = "same-origin";
     private static readonly StringValues withoutPath = "strict-origin";
     private static readonly StringValues exposed =
-        "Content-Disposition, Deprecation, ETag, Idempotency-Replayed, Link, Location, RateLimit, RateLimit-Policy, Retry-After, Sunset, X-Position, X-Trace-Id";
+        "Content-Disposition, ETag, Idempotency-Replayed, Link, Location, RateLimit, RateLimit-Policy, Retry-After, X-Position, X-Trace-Id";
 
     /// <summary>A year, without subdomains, which may belong to others.</summary>
     private static readonly StringValues onlyTls = "max-age=31536000";

@@ -79,7 +79,7 @@ internal static class ApiDocumentTransformer
             ((OpenApiSchema)problem.Properties![member]).Items = new OpenApiSchemaReference(type.Name, document);
         }
 
-        ResponseDocumentation.AddHeaderAndErrorComponents(document, context.ApplicationServices);
+        ResponseDocumentation.AddHeaderAndErrorComponents(document);
         InlineFileSchemas(document);
         SetJsonFeedSchemas(document);
         AddRoundTripNoteToWrites(document);

@@ -34,7 +34,6 @@ internal static class ApiOperationTransformer
 
         var method = context.Description.HttpMethod!;
         operation.OperationId = description.Name;
-        operation.Deprecated = description.Deprecated is not null;
         var texts = context.ApplicationServices.GetRequiredService<ReferenceTexts>();
         var access = string.Join(
             ' ',

@@ -12,7 +12,6 @@ internal static class OpenApiResponseHeaders
     public static IReadOnlyDictionary<string, OpenApiHeader> All { get; } =
         new Dictionary<string, OpenApiHeader>(StringComparer.Ordinal)
         {
-            ["Deprecation"] = CreateHeader("The date from which the operation is deprecated (RFC 9745).", text),
             ["ETag"] = CreateHeader(
                 "The version of this representation. Send it as If-None-Match to read, or as If-Match to change. A 412 has the current version.",
                 text
@@ -33,7 +32,6 @@ internal static class OpenApiResponseHeaders
             ),
             ["RateLimit-Policy"] = CreateHeader("The rate limit that applies to the request.", text),
             ["Retry-After"] = CreateHeader("The number of seconds to wait before a retry.", number),
-            ["Sunset"] = CreateHeader("The earliest date on which the operation is removed (RFC 8594).", text),
             ["WWW-Authenticate"] = CreateHeader("How to authenticate.", text),
             ["X-Position"] = CreateHeader(
                 "The position of the change in the event log, for If-Position. Absent if nothing was recorded.",

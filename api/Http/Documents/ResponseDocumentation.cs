@@ -16,12 +16,9 @@ internal static class ResponseDocumentation
     /// <summary>The names of shared error responses, by status and codes.</summary>
     private static readonly Dictionary<(int Status, string Codes), string> shared = CollectSharedErrors();
 
-    public static void AddHeaderAndErrorComponents(OpenApiDocument document, IServiceProvider services)
+    public static void AddHeaderAndErrorComponents(OpenApiDocument document)
     {
-        var unused = services.GetRequiredService<ApiOperations>().All.Any(it => it.Deprecated is not null)
-            ? []
-            : Deprecation.HeaderNames;
-        foreach (var (name, field) in OpenApiResponseHeaders.All.Where(it => !unused.Contains(it.Key)))
+        foreach (var (name, field) in OpenApiResponseHeaders.All)
         {
             document.AddComponent(name, field);
         }
@@ -36,7 +33,7 @@ internal static class ResponseDocumentation
 
         foreach (var ((status, codes), name) in shared)
         {
-            document.AddComponent(name, CreateProblemResponse(document, status, codes.Split(' '), []));
+            document.AddComponent(name, CreateProblemResponse(document, status, codes.Split(' ')));
         }
     }
 
@@ -73,7 +70,6 @@ internal static class ResponseDocumentation
             stream.Example = context.ApplicationServices.GetRequiredService<Examples>().StreamExampleFor(apiOperation);
         }
 
-        string[] common = apiOperation.Deprecated is null ? [] : [.. Deprecation.HeaderNames];
         string[] fields =
         [
             .. SuccessHeaderNames(
@@ -81,7 +77,6 @@ internal static class ResponseDocumentation
                 method,
                 apiOperation
             ),
-            .. common,
         ];
         operation.Responses = [];
         foreach (var (status, description) in SuccessStatusesOf(method, apiOperation))
@@ -104,11 +99,9 @@ internal static class ResponseDocumentation
         );
         foreach (var codes in GroupCodesByStatus(refusals).OrderBy(it => it.Key))
         {
-            operation.Responses[$"{codes.Key}"] =
-                apiOperation.Deprecated is null
-                && shared.TryGetValue((codes.Key, string.Join(' ', codes)), out var name)
-                    ? new OpenApiResponseReference(name, context.Document)
-                    : CreateProblemResponse(context.Document, codes.Key, codes, common);
+            operation.Responses[$"{codes.Key}"] = shared.TryGetValue((codes.Key, string.Join(' ', codes)), out var name)
+                ? new OpenApiResponseReference(name, context.Document)
+                : CreateProblemResponse(context.Document, codes.Key, codes);
         }
     }
 
@@ -148,13 +141,12 @@ internal static class ResponseDocumentation
     private static OpenApiResponse CreateProblemResponse(
         OpenApiDocument? document,
         int status,
-        IEnumerable<string> codes,
-        string[] fields
+        IEnumerable<string> codes
     ) =>
         new()
         {
             Description = ProblemTitles.Of(status),
-            Headers = CreateHeaderReferences(document, [.. ProblemHeaderNames(status), .. fields]),
+            Headers = CreateHeaderReferences(document, [.. ProblemHeaderNames(status)]),
             Content = new Dictionary<string, OpenApiMediaType>
             {
                 ["application/problem+json"] = new()
@@ -198,14 +190,6 @@ internal static class ResponseDocumentation
         if (operation.MayBeThere)
         {
             yield return (200, "It existed before. What was changed in the request is corrected.");
-        }
-
-        if (operation.MayBePending)
-        {
-            yield return (
-                202,
-                "Done; pending lists the feeds that are not updated yet. Only earlier releases return this: feeds now change together with their updates."
-            );
         }
 
         if (operation.MayBeElsewhere)

@@ -23,7 +23,9 @@ internal sealed record FeedFilter(Selection Selection, Page Page) : IBoundParame
         );
 
     private long? PositionCursor =>
-        long.TryParse(Page.After, NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
+        Selection.IsAll && long.TryParse(Page.After, NumberStyles.None, CultureInfo.InvariantCulture, out var place)
+            ? place
+            : null;
 
     private UpdateCursor? ArrivalTimeCursor =>
         !Selection.IsAll && TimeCursorKey.Parse<UpdateId>(Page.After) is { } key ? new(key.Time, key.Id) : null;

@@ -78,8 +78,8 @@ internal sealed record RedactionResponse(
 }
 
 /// <summary>
-/// An update. Some fields depend on the caller's permissions. <c>pending</c> is no longer sent; earlier releases listed
-/// feeds there that were not updated yet. <c>page</c> is the path of a public update's page on the site.
+/// An update. Some fields depend on the caller's permissions. <c>page</c> is the path of a public update's page on the
+/// site.
 /// </summary>
 internal sealed record UpdateResponse(
     UpdateId Id,
@@ -110,7 +110,6 @@ internal sealed record UpdateResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] SourceResponse? Source,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImportResponse? Imported,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] UpdateId? MergedInto,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<FeedId>? Pending,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Page,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<AttachedFileResponse>? Files,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<MediaRecord>? Media,
@@ -203,7 +202,6 @@ internal sealed record UpdateResponse(
                 ? new(imported.Source, imported.Link, imported.HasMorePictures)
                 : null,
             MergedInto: view.MergedInto,
-            Pending: null,
             Page: view.State == UpdateState.Published && view.Content.Audience == Audience.Public
                 ? PagePathOf(view.Id)
                 : null,

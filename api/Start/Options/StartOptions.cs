@@ -302,13 +302,6 @@ internal sealed record StartOptions
     /// </summary>
     public bool NoMailSignIn { get; init; }
 
-    /// <summary>Ignored, so that older commands and environments start.</summary>
-    [AllowedValues("orleans", "embedded", null)]
-    public string? Engine { get; init; }
-
-    /// <summary>Ignored, like --engine.</summary>
-    public string? EngineReason { get; init; }
-
     /// <summary>A file with settings that replaces appsettings.json.</summary>
     public string? Settings { get; init; }
 

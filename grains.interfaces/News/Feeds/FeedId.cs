@@ -41,7 +41,7 @@ public readonly partial record struct FeedId(string Value)
 
     /// <summary>
     /// Returns the feed for a network's members only. Its existence is hidden from everybody else
-    /// (docs/design/feeds.md#feeds-for-members).
+    /// (docs/design/feeds.md#members-only-feeds).
     /// </summary>
     public static FeedId OfMembers(NetworkId network) => new($"networks/{network.Value}/members");
 

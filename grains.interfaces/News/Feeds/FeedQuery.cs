@@ -5,7 +5,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Feeds;
 
 /// <summary>Where a page of a feed continues. It has one of its two parts.</summary>
-/// <param name="Place">In a whole feed, the place of the last entry. Selections had such cursors before 0.5.0.</param>
+/// <param name="Place">In a whole feed, the place of the last entry.</param>
 /// <param name="Arrival">In a selection, the last entry and when it entered.</param>
 [GenerateSerializer, Immutable, Alias("feed-cursor")]
 public sealed partial record FeedCursor(long? Place = null, UpdateCursor? Arrival = null);

@@ -14,7 +14,7 @@ public enum Audience
     Public,
 
     /// <summary>
-    /// The members of its networks, its owner, and the invited centres (docs/design/feeds.md#feeds-for-members).
+    /// The members of its networks, its owner, and the invited centres (docs/design/feeds.md#members-only-feeds).
     /// </summary>
     Members,
 }

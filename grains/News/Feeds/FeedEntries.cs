@@ -227,10 +227,6 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
             cancellation
         );
 
-    /// <summary>The update that joined a feed at a place; null if none did.</summary>
-    public async Task<UpdateId?> UpdateJoinedAtPlace(FeedId feed, long place, CancellationToken cancellation) =>
-        (await FeedEventAtPlace(readModel, feed, place, cancellation) as EntryJoined)?.Update;
-
     /// <summary>
     /// The sort key of the entry at a position, also if the entry has left. An update that joins again gets a new
     /// position, and then only the event log has the old one.

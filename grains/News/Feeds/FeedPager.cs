@@ -1,6 +1,4 @@
-using NetworkBackend.Selections;
 using NetworkBackend.Selections.News;
-using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds;
 
@@ -33,12 +31,6 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
     )
     {
         var before = query.After?.Arrival;
-        if (query.After?.Place is { } place)
-        {
-            var feedOfPlace = withBodies ? FeedOfOldFileCursors(query.Feed, query.Selection) : query.Feed;
-            before = await CursorAt(feedOfPlace, query.Selection, place, cancellation);
-        }
-
         var selection = query.WithoutActivities ? query.Selection with { WithoutActivities = true } : query.Selection;
         var selected = await news.PrepareQuery(query.Feed, selection, cancellation);
         var (arrivals, next) = await selected.ReadPage(before, query.Limit, cancellation);
@@ -76,34 +68,4 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
             ),
         ];
     }
-
-    /// <summary>
-    /// Converts a place in a feed, which cursors of selections were before 0.5.0; null if the feed has no such place.
-    /// </summary>
-    private async Task<UpdateCursor?> CursorAt(
-        FeedId feed,
-        Selection selection,
-        long place,
-        CancellationToken cancellation
-    )
-    {
-        if (await entries.UpdateJoinedAtPlace(feed, place, cancellation) is not { } update)
-        {
-            return null;
-        }
-
-        var selected = await news.PrepareQuery(feed, selection, cancellation);
-        return selected.CursorAfter(update);
-    }
-
-    /// <summary>Before 0.5.0, a selected file was read along the narrowest feed that it named.</summary>
-    private static FeedId FeedOfOldFileCursors(FeedId feed, Selection selection) =>
-        selection switch
-        {
-            { Centres: [var centre] } => FeedId.OfCentre(centre),
-            _ when feed.Centre is not null => feed,
-            { Networks: [var network] } => FeedId.OfNetwork(network),
-            { Topics: [var topic] } => FeedId.OfTopic(topic),
-            _ => feed,
-        };
 }

@@ -208,26 +208,6 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task manual_urls_of_earlier_releases_redirect_to_existing_pages()
-    {
-        var pages = await Pages();
-        var file = Path.Combine(Repository.Root, "tests", "integration", "Gateway", "earlier-manual-addresses.txt");
-        foreach (var address in (await File.ReadAllLinesAsync(file)).Except(pages.Keys))
-        {
-            var target = (await gateway.Public.Get(address)).IsStatus(301).Header("Location")!.Split('#');
-
-            Assert.True(pages.ContainsKey(target[0]), address);
-            Assert.All(target.Skip(1), heading => Assert.NotNull(pages[target[0]].GetElementById(heading)));
-        }
-
-        Assert.Equal(
-            "/docs/manual/design/storage#positions",
-            MovedPages.FindNewAddress("/docs/manual/adr/0005-positions")
-        );
-        await gateway.Public.Get("/docs/manual/adr/0099-nothing").IsProblem(404, "route.not_found");
-    }
-
-    [Fact]
     public async Task an_operation_shows_its_fields_before_the_example_request_and_response()
     {
         var updates = (await Pages())["/docs/updates"];

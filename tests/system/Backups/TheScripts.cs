@@ -31,7 +31,7 @@ public class TheScripts
     }
 
     /// <summary>
-    /// Here root is the caller, or else the folder's owner; the engine's name ends each before anything is built.
+    /// Here root is the caller, or else the folder's owner; an invalid port ends each at once.
     /// </summary>
     [Theory]
     [InlineData("backup.sh", "--to", "x", "--data")]
@@ -51,7 +51,7 @@ public class TheScripts
             await chown.WaitForExitAsync();
         }
 
-        Dictionary<string, string> nowhere = new() { ["NETWORK_ENGINE"] = "none" };
+        Dictionary<string, string> nowhere = new() { ["NETWORK_PORT"] = "none" };
         var (_, warned) = await Installation.WaitForExit(Server.StartScript(script, [.. given, theirs], nowhere));
         var (_, said) = await Installation.WaitForExit(Server.StartScript(script, [.. given, ours], nowhere));
 

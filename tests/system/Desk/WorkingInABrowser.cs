@@ -189,7 +189,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
             var (list, parts) in new[]
             {
                 ("/saker", new[] { "", "/fjern" }),
-                ("/aktiviteter", ["", "/folk", "/endre", "/referat", "/lapper"]),
+                ("/aktiviteter", ["", "/folk", "/referat", "/lapper"]),
                 ("/svar", ["", "/del/1", "/signer"]),
             }
         )

@@ -19,13 +19,17 @@ namespace NetworkBackend.Tests.Releases;
 [Collection("releases")]
 public class RaisingTheLevel
 {
-    private static Release Last => Release.All.Last(it => it.IsOut);
+    private static Release Last => Release.Last;
 
     [Fact]
     public async Task changed_events_contracts_or_search_terms_need_a_higher_compatibility_level()
     {
         var level = await NumberIn(Last, "SELECT max(form) FROM schema_script");
-        var changed = await ChangedSince(Last);
+        var changed = await StoredFormsChangedSince(Last);
+        if (Differs(Last.Contracts, WireContract.Text()))
+        {
+            changed.Add("grain contracts");
+        }
 
         Assert.True(
             changed.Count == 0 || Migrations.Form > level,
@@ -48,8 +52,8 @@ public class RaisingTheLevel
     }
 
     [Fact]
-    public async Task changes_to_events_contracts_and_search_terms_are_detected_since_0_3_0() =>
-        Assert.Equal(["events", "grain contracts", "search terms"], await ChangedSince(new("0.3.0")));
+    public async Task changes_to_events_and_search_terms_are_detected_since_0_3_0() =>
+        Assert.Equal(["events", "search terms"], await StoredFormsChangedSince(new("0.3.0")));
 
     [Fact]
     public void the_recorded_shape_of_an_event_includes_unset_fields_and_all_enum_values() =>
@@ -62,17 +66,12 @@ public class RaisingTheLevel
     public void the_serialised_event_shapes_equal_the_shapes_in_the_code() =>
         Assert.True(JsonNode.DeepEquals(EventForms.Now(), JsonNode.Parse(EventForms.Text())));
 
-    private static async Task<List<string>> ChangedSince(Release release)
+    private static async Task<List<string>> StoredFormsChangedSince(Release release)
     {
         List<string> changed = [];
         if (HaveEventsChanged(release))
         {
             changed.Add("events");
-        }
-
-        if (Differs(release.Contracts, WireContract.Text()))
-        {
-            changed.Add("grain contracts");
         }
 
         if (await NumberIn(release, "SELECT value FROM installation WHERE name = 'search-form'") != SearchTerms.Form)

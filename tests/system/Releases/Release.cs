@@ -30,7 +30,10 @@ internal sealed record Release(string Version)
                 .Select(it => new Release(it)),
         ];
 
-    /// <summary>The same for theories.</summary>
+    /// <summary>The newest one that is out. Contracts and the API's description are compared with it alone.</summary>
+    public static Release Last => All.Last(it => it.IsOut);
+
+    /// <summary>The versions of <see cref="All"/>, for theories.</summary>
     public static TheoryData<string> Versions => [.. All.Select(it => it.Version)];
 
     /// <summary>A data folder as a process of that release left it.</summary>
@@ -75,9 +78,15 @@ internal sealed record Release(string Version)
                 .Order(StringComparer.Ordinal),
         ];
 
-    /// <summary>Everything that a release keeps.</summary>
-    public ImmutableArray<string> Files =>
-        [Data, Contracts, Payloads, Description, Answers(GoldenAnswers.Public), Answers(GoldenAnswers.Operator)];
+    /// <summary>What a release must keep. Its contracts can go when a later release is out.</summary>
+    public ImmutableArray<string> Files
+    {
+        get
+        {
+            ImmutableArray<string> stored = [Data, Answers(GoldenAnswers.Public), Answers(GoldenAnswers.Operator)];
+            return IsOut && this != Last ? stored : [.. stored, Contracts, Payloads, Description];
+        }
+    }
 
     private static string Root => Path.Combine(Repository.Root, "tests", "Releases");
 

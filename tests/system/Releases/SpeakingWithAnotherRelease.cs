@@ -7,22 +7,17 @@ namespace NetworkBackend.Tests.Releases;
 public class SpeakingWithAnotherRelease
 {
     [Fact]
-    public async Task every_grain_method_and_member_of_a_compatible_release_still_exists() =>
-        Assert.Empty(
-            (await Neighbours()).SelectMany(it => Differences.Of(it.Version, Parsed(it.Contracts), WireContract.Now()))
-        );
-
-    [Fact]
     public void the_current_versions_golden_contracts_include_every_grain_method_and_member() =>
         Kept(it => Differences.Of("now", WireContract.Now(), Parsed(it.Contracts)));
 
     [Fact]
-    public async Task wire_payloads_of_a_compatible_release_are_deserialised_correctly() =>
-        Assert.Empty(
-            from release in await Neighbours()
-            from difference in Misread(release.Version, Parsed(release.Payloads))
-            select difference
-        );
+    public async Task wire_payloads_of_the_last_release_are_deserialised_correctly_unless_the_upgrade_stops_it()
+    {
+        var last = Release.Last;
+        var canShareCluster = await FullStop.After(last) is null;
+
+        Assert.Empty(canShareCluster ? Misread(last.Version, Parsed(last.Payloads)) : []);
+    }
 
     /// <summary>Finds a type that cannot be written when it is added, and not on the day of the release.</summary>
     [Fact]
@@ -38,24 +33,6 @@ public class SpeakingWithAnotherRelease
         Kept(it =>
             WirePayloads.Types.Select(WireContract.Name).Except(Parsed(it.Payloads).AsObject().Select(line => line.Key))
         );
-
-    /// <summary>
-    /// The releases that can be in one cluster with this version. All others stop before it starts, and calls may
-    /// change.
-    /// </summary>
-    private static async Task<IEnumerable<Release>> Neighbours()
-    {
-        List<Release> found = [];
-        foreach (var release in Release.All)
-        {
-            if (await FullStop.After(release) is null)
-            {
-                found.Add(release);
-            }
-        }
-
-        return found;
-    }
 
     /// <summary>What is new is in the files of the version that brings it, once there are any.</summary>
     private static void Kept(Func<Release, IEnumerable<string>> missing)

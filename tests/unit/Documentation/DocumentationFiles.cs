@@ -63,18 +63,7 @@ public partial class DocumentationFiles
         Assert.Equal([Path.Combine(Repository.Root, "README.md")], readmes.Except(linkedFiles));
     }
 
-    /// <summary>Released servers, alerts and API descriptions point to these sections.</summary>
-    [Theory]
-    [InlineData("docs/operate/postgresql.md", "lost-commits")]
-    [InlineData("docs/operate/runbook.md", "no-gateway-is-ready")]
-    [InlineData("docs/operate/runbook.md", "no-silo-is-ready")]
-    [InlineData("docs/operate/runbook.md", "an-instance-is-not-ready")]
-    [InlineData("docs/operate/runbook.md", "a-silo-is-lost")]
-    [InlineData("docs/releases.md", "rollback-to-a-release-before-060")]
-    [InlineData("docs/privacy/requests.md", "erase-a-name-in-a-joint-text")]
-    public void a_moved_section_keeps_its_anchor_in_the_served_manual(string page, string anchor) =>
-        Assert.Contains($"id=\"{anchor}\"", Manual.PagesByFileName[page].Html, StringComparison.Ordinal);
-
+    /// <summary>Migrations are left out, because a released one never changes.</summary>
     [Fact]
     public void every_page_that_source_code_refers_to_exists() =>
         Assert.Empty(
@@ -84,11 +73,9 @@ public partial class DocumentationFiles
                 "*",
                 SearchOption.AllDirectories
             )
-            where
-                Path.GetExtension(file) is ".cs" or ".sh" or ".sql" or ".yaml" or ".service"
-                && !BuildOutput().IsMatch(file)
+            where Path.GetExtension(file) is ".cs" or ".sh" or ".yaml" or ".service" && !BuildOutput().IsMatch(file)
             from Match reference in Reference().Matches(File.ReadAllText(file))
-            where !Exists(Repository.Root, reference.Value, "") && !IsMovedSinceMigration(file, reference.Value)
+            where !Exists(Repository.Root, reference.Value, "")
             select $"{Path.GetRelativePath(Repository.Root, file)}: {reference.Value}"
         );
 
@@ -162,11 +149,6 @@ public partial class DocumentationFiles
 
         Assert.Equal($"<p>{html}</p>\n", manual["docs/concepts.md"].Html);
     }
-
-    /// <summary>A released migration never changes, so its comments name pages by their old paths.</summary>
-    private static bool IsMovedSinceMigration(string file, string reference) =>
-        Path.GetExtension(file) == ".sql"
-        && MovedPages.FindNewAddress($"/docs/manual/{reference["docs/".Length..].Split('.')[0]}") is not null;
 
     /// <param name="folder">The folder that the link is relative to.</param>
     /// <param name="link">A path, a heading, or both.</param>

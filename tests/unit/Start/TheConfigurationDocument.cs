@@ -4,11 +4,6 @@ namespace NetworkBackend.Tests.Start;
 
 public class TheConfigurationDocument
 {
-    private static IEnumerable<string> OptionsInUse =>
-        OptionReader
-            .AllOptions.Select(it => it.Name)
-            .Except([nameof(StartOptions.Engine), nameof(StartOptions.EngineReason)]);
-
     /// <summary>With NETWORK_TEST_WRITE=1 it is written anew.</summary>
     [Fact]
     public async Task the_configuration_page_matches_the_options_in_the_code()
@@ -23,16 +18,18 @@ public class TheConfigurationDocument
     }
 
     [Fact]
-    public void every_option_in_use_is_in_exactly_one_group() =>
-        Assert.Equal(OptionsInUse.Order(), OptionGroup.All.SelectMany(it => it.OptionNames).Order());
+    public void every_option_is_in_exactly_one_group() =>
+        Assert.Equal(
+            OptionReader.AllOptions.Select(it => it.Name).Order(),
+            OptionGroup.All.SelectMany(it => it.OptionNames).Order()
+        );
 
     [Fact]
-    public void the_help_text_lists_options_under_their_subject_and_omits_ignored_ones()
+    public void the_help_text_lists_options_under_their_subject()
     {
         var help = OptionsDocument.ToHelpText();
 
         Assert.Contains("\nAddresses and TLS:\n  --port …  (8080)\n", help, StringComparison.Ordinal);
-        Assert.DoesNotContain("--engine", help, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -48,10 +45,12 @@ public class TheConfigurationDocument
     }
 
     [Fact]
-    public void every_option_in_use_is_documented_with_a_description_and_has_a_unique_variable()
+    public void every_option_is_documented_with_a_description_and_has_a_unique_variable()
     {
         var page = OptionsDocument.ToMarkdown();
-        Assert.All(OptionsInUse, it => Assert.Contains($"| `{it}` |", page, StringComparison.Ordinal));
+        Assert.All(OptionReader.AllOptions.Select(it => it.Name), it =>
+            Assert.Contains($"| `{it}` |", page, StringComparison.Ordinal)
+        );
         Assert.DoesNotContain("|  |\n", page, StringComparison.Ordinal);
         Assert.Equal(
             OptionReader.AllOptions.Length,

@@ -120,14 +120,8 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         );
     }
 
-    /// <summary>Null for a form of a release before 0.12.0.</summary>
-    private static ImmutableArray<OrganisationId>? ReadNamedOrganisers(DeskRequest request)
+    private static ImmutableArray<OrganisationId> ReadNamedOrganisers(DeskRequest request)
     {
-        if (!request.HasField(NamedOrganisers))
-        {
-            return null;
-        }
-
         var named = ImmutableArray.CreateBuilder<OrganisationId>();
         foreach (var value in request.SubmittedFields[NamedOrganisers])
         {
@@ -148,7 +142,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     {
         // A centre can have joined during this request.
         var activity = await FindActivity(request, cancellation) ?? earlier;
-        var added = activity.Organisers.Select(it => it.Id).Except(ReadNamedOrganisers(request) ?? []);
+        var added = activity.Organisers.Select(it => it.Id).Except(ReadNamedOrganisers(request));
         var words = request.Context.Words;
         var warning = words.NewOrganisersWarning(request.Context.Site.JoinNames(added));
         var warned = request

@@ -19,12 +19,6 @@ internal static class DocsEndpoints
 
     private static async Task ServePage(HttpContext http, DocumentationPages pages)
     {
-        if (MovedPages.FindNewAddress(http.Request.Path.Value!) is { } address)
-        {
-            http.Response.Redirect(address, permanent: true);
-            return;
-        }
-
         if (
             await pages.FindPageByPath(
                 http.Request.Path.Value!,

@@ -107,11 +107,6 @@ internal sealed class ReferencePage(
             CultureInfo.InvariantCulture,
             $"<div>\n<p><b>{DocsLayout.RenderTextWithCodeSpans(operation.Summary)}</b> {DocsLayout.RenderTextWithCodeSpans(description[0])}</p>\n"
         );
-        if (operation.Described.TryGetProperty("deprecated", out var deprecated) && deprecated.GetBoolean())
-        {
-            page.Append("<p class=\"deprecated\">Deprecated.</p>\n");
-        }
-
         WriteRequestBodyAndParameters(page, operation);
         page.Append("</div>\n<div class=\"example\">\n").Append(examples.Render(operation)).Append("</div>\n<div>\n");
         if (description is [_, var rules])

@@ -87,12 +87,6 @@ internal sealed class NewsQuery(
             : (arrivals, null);
     }
 
-    /// <summary>The cursor after an update; null for an unknown one.</summary>
-    public UpdateCursor? CursorAfter(UpdateId id) =>
-        index.Items.GetValueOrDefault(id) is { } item
-            ? new((item.ArrivalSinceMeetingCriteria(criteria) ?? new(item.JoinedTicks, item)).At, id)
-            : null;
-
     /// <summary>
     /// Sorts updates into those that are in the selection and those that may have been, and drops the others.
     /// Earlier texts may have been erased, so an update counts as having had any word if it was rewritten or has left.

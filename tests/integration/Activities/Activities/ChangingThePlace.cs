@@ -72,7 +72,7 @@ public class ChangingThePlace(RunningGateway gateway)
         var id = created.IsStatus(201).Text("id");
         await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
 
-        await organiser.Open($"/desk/{centre}/aktiviteter/{id}/endre");
+        await organiser.Open($"/desk/{centre}/aktiviteter/{id}");
         await organiser.Press("Avlys", ("sted", "Elverum"), ("dag-2099-01-21", "2099-01-28"));
         await organiser.Press("Gå videre", ("avlyst-dag", "2099-01-20"));
         await organiser.Press("Gjør endringen");

@@ -263,7 +263,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
         visitor.Shows("Nedlagte sentre");
         Assert.DoesNotContain($"{proposed}-senter", await Centres(""));
 
-        await visitor.Open($"/drift?legg-ned={proposed}-senter");
+        await visitor.Open($"/drift/sentre/{proposed}-senter");
         await visitor.Press("Ta med igjen");
         Assert.Contains($"{proposed}-senter", await Centres(""));
     }

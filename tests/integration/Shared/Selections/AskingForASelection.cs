@@ -130,14 +130,14 @@ public sealed class AskingForASelection(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_feed_cursor_from_an_earlier_release_still_works()
+    public async Task the_cursor_of_a_whole_feed_is_refused_in_a_selection()
     {
         var centre = await gateway.CreateCentre();
-        await RunningGateway.PublishUpdate(gateway.Operator, centre, "Først");
-        await RunningGateway.PublishUpdate(gateway.Operator, centre, "Sist");
-        var listPath = $"/feeds/all.json?centre={centre}";
-        var page = await gateway.Public.Get($"{listPath}&cursor={Cursor.Encode(listPath, "2")}");
-        Assert.Equal("Først", Assert.Single(page.Items).GetProperty("title").GetString());
+        string[] lists = [$"/feeds/all.json?centre={centre}", $"/v1/feeds/all?centre={centre}"];
+
+        await Assert.AllAsync(lists, list =>
+            gateway.Public.Get($"{list}&cursor={Cursor.Encode(list, "2")}").IsProblem(400, "cursor.invalid")
+        );
     }
 
     [Fact]

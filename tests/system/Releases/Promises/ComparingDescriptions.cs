@@ -205,26 +205,9 @@ public class ComparingDescriptions
     public void a_compatible_api_change_is_not_reported(string at, string? becomes) =>
         Assert.Empty(Compared(at, becomes));
 
-    [Fact]
-    public void a_deprecated_operation_may_be_removed_only_after_deprecation_and_sunset_headers()
+    private static IReadOnlyList<string> Compared(string at, string? becomes)
     {
         var before = JsonNode.Parse(Before)!;
-        Set(before, $"{Get}.deprecated", "true");
-        Assert.Contains("GET /things/{}: is gone", Compared(before, Get, null));
-
-        Set(before, $"{Get}.responses.200.headers.Deprecation", """{ "schema": { "type": "string" } }""");
-        Assert.Contains("GET /things/{}: is gone", Compared(before, Get, null));
-
-        Set(before, $"{Get}.responses.200.headers.Sunset", """{ "schema": { "type": "string" } }""");
-        Assert.Empty(Compared(before, Get, null));
-        Assert.Empty(Compared(before, $"{Schemas}.Thing.properties.at", null));
-    }
-
-    private static IReadOnlyList<string> Compared(string at, string? becomes) =>
-        Compared(JsonNode.Parse(Before)!, at, becomes);
-
-    private static IReadOnlyList<string> Compared(JsonNode before, string at, string? becomes)
-    {
         var after = before.DeepClone();
         Set(after, at, becomes);
         return new Contract(

@@ -1,14 +1,12 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using NetworkBackend.Api.Http;
 
 namespace NetworkBackend.Tests.Releases.Promises;
 
 /// <summary>
 /// What a description of the API promised, held against a later one. Requests may be taken more widely and answers say
 /// more; what was taken is to be taken, and what was answered to be answered. Words may join an enumeration in answers:
-/// that is said in the description. Whatever an operation was that its description, and the fields Deprecation and
-/// Sunset of its answers, called deprecated, it may change, and go.
+/// that is said in the description.
 /// </summary>
 internal sealed partial class Contract(JsonElement before, JsonElement after)
 {
@@ -23,7 +21,6 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
         return
         [
             .. from old in Operations(before)
-            where !IsAnnounced(old.Operation)
             from wrong in now.TryGetValue(old.Address, out var left) ? OfOperation(old.Operation, left) : ["is gone"]
             select $"{old.Address}: {wrong}",
         ];
@@ -34,16 +31,6 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
         from operation in path.Value.EnumerateObject()
         where methods.Contains(operation.Name)
         select ($"{operation.Name.ToUpperInvariant()} {Names().Replace(path.Name, "{}")}", operation.Value);
-
-    /// <summary>The description alone would not be enough: who calls an operation by a program reads answers.</summary>
-    private bool IsAnnounced(JsonElement operation) =>
-        operation.TryGetProperty("deprecated", out var deprecated)
-        && deprecated.ValueKind == JsonValueKind.True
-        && Successes(operation, before)
-            .All(success =>
-                success.Response.TryGetProperty("headers", out var fields)
-                && Deprecation.HeaderNames.All(it => fields.TryGetProperty(it, out var _))
-            );
 
     private IEnumerable<string> OfOperation(JsonElement old, JsonElement now) =>
         [.. OfParameters(old, now), .. OfBody(old, now), .. OfAnswers(old, now)];

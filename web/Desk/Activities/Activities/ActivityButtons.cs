@@ -13,17 +13,15 @@ internal static class ActivityButtons
     /// <summary>The button that gives up a <see cref="PendingStep"/>.</summary>
     public const string OnlySave = "bare-lagre";
     public const string Open = "apne";
-    public const string Confirm = "bekreft";
     public const string MarkHeld = "holdt";
     public const string SaveCount = "antall";
     public const string PublishReport = "rapport";
     public const string GoAhead = "likevel";
     public const string Undo = "angre";
-    public const string LegacyApply = "gjor";
     public const string DraftUpdate = "sak";
     public const string ProposeDate = "ny";
     public const string AnswerDates = "svar";
 
     public static ImmutableArray<string> StateChangeButtons { get; } =
-    [Open, Confirm, MarkHeld, SaveCount, PublishReport, GoAhead, Undo];
+    [Open, MarkHeld, SaveCount, PublishReport, GoAhead, Undo];
 }

@@ -43,8 +43,6 @@ internal sealed record ActivityLinks(string Path) : DeskAddress(Path)
 
     public string ProposeAgainPath => $"{Path}/igjen";
 
-    public string LegacyEditPath => $"{Path}/endre";
-
     public string AttendanceList => $"{Path}/folk";
 
     public string AttendanceCsv => $"{Path}/deltakere.csv";

@@ -93,10 +93,8 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
         CancellationToken cancellation
     )
     {
-        // A link of 0.6.0 lists all its codes.
-        var candidates = codes.Contains('.') ? codes.Split('.').Distinct() : SignInChain.From(codes);
         List<CentreSignInLink> links = [];
-        foreach (var code in candidates.Take(MaxCodes))
+        foreach (var code in SignInChain.From(codes).Take(MaxCodes))
         {
             if (
                 KeyId.In(code) is not { } id

@@ -90,12 +90,6 @@ internal sealed class OperationPages(
 
     private async Task<DeskResponse> ShowOperatorsPage(DeskRequest request, CancellationToken cancellation)
     {
-        // Earlier releases had the form for closing at this address.
-        if (OrganisationId.TryFrom(request.Query["legg-ned"], out var closing))
-        {
-            return DeskResponse.Redirect(SetupPaths.Centre(closing));
-        }
-
         var site = request.Context.Site;
         var centres = await CentreSetup.LoadForCentres(grains, request.By, site.Centres, cancellation);
         var coordinators = site.NationalNetwork is { } national

@@ -51,15 +51,6 @@ internal static class UpdateForm
             Files = content.Files,
             AsksAboutPersonNames = savedUpdate?.Source is not null,
         };
-        if (
-            savedUpdate is not null
-            && !submittedRequest.HasField(FormMerge.Base)
-            && !submittedRequest.HasField(form.VersionFieldName)
-        )
-        {
-            form.LegacyBaseDigest = field => LegacyUpdateForm.BaseDigestOf(field, form, submittedRequest);
-        }
-
         var added = AllLanguages.Where(it =>
             submittedRequest.HasField($"tittel-{it}")
             || submittedRequest.HasField($"tekst-{it}")

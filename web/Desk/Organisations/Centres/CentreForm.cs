@@ -12,11 +12,6 @@ namespace NetworkBackend.Web.Desk.Centres;
 /// <summary>One form for a centre's profile and its week, which two grains store.</summary>
 internal sealed class CentreForm : Form
 {
-    /// <summary>
-    /// The hidden field of this form. Those of earlier releases have only the profile, or only the week.
-    /// </summary>
-    public const string IsWhole = "hele-siden";
-
     public static CentreForm CombineProfileAndHours(DeskRequest request, Form profile, Form week, bool isAboutHours)
     {
         var words = request.Context.Words;
@@ -58,10 +53,8 @@ internal sealed class CentreForm : Form
     {
         var request = edit.MergedRequest;
         var today = request.Context.Site.Today;
-        var hasProfile = model.Form != model.WeekForm;
-        var hasWeek = model.Form != model.ProfileForm;
         var storedHours = model.OpeningHoursModel.Hours;
-        var week = hasWeek ? model.OpeningHoursModel.ReadWeek(request, today) : storedHours.Week;
+        var week = model.OpeningHoursModel.ReadWeek(request, today);
         if (week is null)
         {
             return DeskWords.InvalidInputRefusal(request.Context.Words.NoSuchTime);
@@ -70,7 +63,7 @@ internal sealed class CentreForm : Form
         PlannedChange planned = new(
             model.Centre.Id,
             Times: week,
-            Profile: hasProfile ? model.ProfileForm.ApplySubmittedChanges(request) : null
+            Profile: model.ProfileForm.ApplySubmittedChanges(request)
         );
         if (await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
@@ -87,20 +80,15 @@ internal sealed class CentreForm : Form
             );
         }
 
-        var hours = (hasWeek ? model.WeekForm.ApplySubmittedChanges(request) : storedHours) with { Week = week };
+        var hours = model.WeekForm.ApplySubmittedChanges(request) with { Week = week };
         var isChanged = storedHours != hours with { Telephone = storedHours.Telephone, Address = storedHours.Address };
-        hours = hours with { Checked = today };
+        hours = hours with { Checked = today, Telephone = null, Address = null };
 
         // Staff who save at the address of the hours have seen them, so they count as checked even without a change.
         var savesHours = isChanged || model.ShowsHoursFirst;
         var grain = request.Context.Grains.Hours(model.Centre.Id);
-        Refusal? refusal = null;
-        if (hasProfile)
-        {
-            hours = hours with { Telephone = null, Address = null };
-            refusal = savesHours ? await grain.Validate(request.By, hours, cancellation) : null;
-            refusal ??= await SaveProfile(edit, model, cancellation);
-        }
+        var refusal = savesHours ? await grain.Validate(request.By, hours, cancellation) : null;
+        refusal ??= await SaveProfile(edit, model, cancellation);
 
         if (refusal is null && savesHours)
         {

@@ -28,9 +28,6 @@ public sealed record CentreModel(
 ) : IFormModel
 {
     /// <summary>The form on the page, with the fields of both.</summary>
-    public required Form CombinedForm { get; init; }
-
-    /// <summary>The form that was sent.</summary>
     public required Form Form { get; init; }
 }
 
@@ -79,12 +76,7 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
         var week = hours.BuildForm(at);
         var isAboutHours = request.Path.StartsWith(at.Links.Hours, StringComparison.OrdinalIgnoreCase);
         var wholeForm = CentreForm.CombineProfileAndHours(request, form, week, isAboutHours);
-        Form half = isAboutHours ? week : form;
-        return new(centre, form, hours, week, isAboutHours)
-        {
-            CombinedForm = wholeForm,
-            Form = request.HasField(CentreForm.IsWhole) ? wholeForm : half,
-        };
+        return new(centre, form, hours, week, isAboutHours) { Form = wholeForm };
     }
 
     /// <summary>

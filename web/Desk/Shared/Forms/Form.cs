@@ -84,11 +84,6 @@ public abstract class Form
     /// <summary>True for a request with input that only publishing saves; null if the form has no such field.</summary>
     internal Func<DeskRequest, bool>? HasInputThatDraftsLack { get; init; }
 
-    /// <summary>
-    /// Gives the digest that a field is merged with in a form of release 0.4; null if that form does not say.
-    /// </summary>
-    internal Func<Field, string?>? LegacyBaseDigest { get; set; }
-
     /// <summary>Other public texts, whose passages need no question.</summary>
     internal IEnumerable<string> KnownPublicTexts { get; init; } = [];
 

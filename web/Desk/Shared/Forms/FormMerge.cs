@@ -68,13 +68,13 @@ internal static class FormMerge
         List<(Field, MergedText)> conflicts = [];
         foreach (var field in storedForm.Fields)
         {
-            var sentBase = bases[field.Name].FirstOrDefault() ?? storedForm.LegacyBaseDigest?.Invoke(field);
+            var sentBase = bases[field.Name].FirstOrDefault();
 
             // A field can be new in the form, such as a language. If nothing is stored in it, nothing can be
             // overwritten.
             var before = sentBase ?? (isCurrent || field.DisplayValue.Length == 0 ? field.ValueDigest : null);
             var typedField = field.WithSubmittedValues(request.SubmittedFields);
-            var wasInForm = sentBase is not null || (isCurrent && HasBoxesWithoutDigest(request, storedForm, field));
+            var wasInForm = sentBase is not null;
             var isSent =
                 field.GroupInputsOrSelf.Any(it => request.HasField(it.Name))
                 || (field.Type == InputType.Checkbox && wasInForm);
@@ -120,18 +120,4 @@ internal static class FormMerge
         var rejected = request.ReadText($"{otherSide}-{field}");
         return RejectedParagraphs.RemoveFrom(request.ReadText(field), chosen, rejected);
     }
-
-    /// <summary>
-    /// Scripts for release 0.4 can send the version instead of digests, and untick boxes by leaving them out. They know
-    /// neither tags nor the kind of a centre, and send <c>skribenter</c> if they choose the writers of a section.
-    /// </summary>
-    private static bool HasBoxesWithoutDigest(DeskRequest request, Form storedForm, Field field) =>
-        request.HasField(storedForm.VersionFieldName)
-        && !request.HasField(Base)
-        && field.Name switch
-        {
-            "emneord" or "regionalt" => false,
-            "skriver" => request.HasField("skribenter"),
-            _ => true,
-        };
 }

@@ -95,7 +95,7 @@ public class MovingAnActivity(RunningGateway gateway)
         await partner.Open($"/desk/{other}");
         await partner.Press("Ja, vi er med og arrangerer");
 
-        await owner.Open($"/desk/{centre}/aktiviteter/{id}/endre");
+        await owner.Open($"/desk/{centre}/aktiviteter/{id}");
         await owner.Press("Lagre", ("fra", "2099-01-21T18:00"));
 
         await owner.Open($"/desk/{centre}");
@@ -107,7 +107,7 @@ public class MovingAnActivity(RunningGateway gateway)
         );
 
         // Nobody dismisses a change that they were not shown.
-        await owner.Open($"/desk/{centre}/aktiviteter/{id}/endre");
+        await owner.Open($"/desk/{centre}/aktiviteter/{id}");
         await owner.Press("Lagre", ("fra", "2099-01-22T18:00"));
         await partner.Press("Greit");
         partner.Shows("22. januar");
@@ -115,7 +115,7 @@ public class MovingAnActivity(RunningGateway gateway)
         partner.ShowsNo(Changed);
 
         // The owner hears of a change by the other centre in the same way.
-        await partner.Open($"/desk/{other}/aktiviteter/{id}/endre");
+        await partner.Open($"/desk/{other}/aktiviteter/{id}");
         await partner.Press("Avlys");
         await partner.Press("Avlys aktiviteten", ("grunn", "Mer snø"));
         await owner.Open($"/desk/{centre}");

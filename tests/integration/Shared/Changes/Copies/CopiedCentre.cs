@@ -135,7 +135,7 @@ internal sealed class CopiedCentre(RunningGateway gateway, string centre, Client
     private async Task CorrectActivityAtDesk()
     {
         ActivityTitle = NextTitle();
-        await staff.Open($"/desk/{centre}/aktiviteter/{ActivityPath.Split('/')[^1]}/endre");
+        await staff.Open($"/desk/{centre}/aktiviteter/{ActivityPath.Split('/')[^1]}");
         await staff.Press("Lagre", ("tittel", ActivityTitle));
     }
 

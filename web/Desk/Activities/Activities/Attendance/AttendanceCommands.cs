@@ -240,7 +240,6 @@ internal sealed class AttendanceCommands(
         return DeskWords.InvalidInputRefusal(words.MailFailedSinceTheCall(words.NameOf(person)));
     }
 
-    /// <summary>Null for a page of a release before 0.13.0.</summary>
     private DateTimeOffset? ReadListedAt() =>
         DateTimeOffset.TryParse(request.ReadText(ListedAtField), CultureInfo.InvariantCulture, out var listedAt)
             ? listedAt.ToUniversalTime()

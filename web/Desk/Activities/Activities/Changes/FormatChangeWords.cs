@@ -39,10 +39,6 @@ internal static class FormatChangeWords
             "Navnene ser du når du har logget inn på nytt. Du kan lagre nå.",
             "Namna ser du når du har logga inn på nytt. Du kan lagre no.",
             "Sign in again to see the names. You can still save now."];
-        public string FormHasMoved => words[
-            $"Ingenting er lagret. Gjør endringen under «{words.ChangeShape}» på denne siden.",
-            $"Ingenting er lagra. Gjer endringa under «{words.ChangeShape}» på denne sida.",
-            $"Nothing was saved. Make the change under ‘{words.ChangeShape}’ on this page."];
         public string NobodyYet => words["Ingen er påmeldt ennå.", "Ingen er påmelde enno.", "No one has signed up yet."];
         public string StayAsTheyAre => words[
             "beholder plassen sin, eller plassen i køen",

@@ -61,8 +61,6 @@ internal sealed class ActivityEditPages(
         ActivityButtons.Postpone,
         ActivityButtons.Resume,
         ActivityButtons.OnlySave,
-        ActivityButtons.Open,
-        ActivityButtons.Confirm,
     ];
 
     // csharpier-ignore
@@ -80,11 +78,6 @@ internal sealed class ActivityEditPages(
         new("startAgain", "POST", ActivityLinks.Route.ProposeAgainPath, Role.Editor, WithRouteItemOrRedirect(FindOwnActivity, ProposeAgain)),
         new("changeDates", "POST", ActivityLinks.Route.DatePoll, Role.Editor, WithRouteItemOrRedirect(FindOwnActivity, ChangeDatePoll))
             { AllowedButtonValues = [ActivityButtons.ProposeDate, ActivityButtons.AnswerDates] },
-
-        // Earlier releases had a page of its own for changes.
-        new("shapePage", "GET", ActivityLinks.Route.LegacyEditPath, Role.Editor, WithRouteItemOrRedirect(FindOwnActivity, RedirectToForm)),
-        new("changeShape", "POST", ActivityLinks.Route.LegacyEditPath, Role.Editor, ShowFormMovedNotice)
-            { AllowedButtonValues = [ActivityButtons.LegacyApply] },
     ];
 
     private DeskHandler Show =>
@@ -169,16 +162,7 @@ internal sealed class ActivityEditPages(
         };
     }
 
-    private static Task<DeskResponse> RedirectToForm(DeskRequest request, ActivityView activity, CancellationToken _) =>
-        Task.FromResult(DeskResponse.Redirect(request.Context.Links.Activity(activity.Id).EditFormPath));
-
-    private Task<DeskResponse> ShowFormMovedNotice(DeskRequest request, CancellationToken cancellation) =>
-        Show(request.WithError(request.Context.Words.FormHasMoved), cancellation);
-
-    private static ActivityStep RequestedStep(DeskRequest request) =>
-        request.PressedButton == ActivityButtons.Open ? ActivityStep.Open : ActivityStep.Confirm;
-
-    /// <summary>Confirms the activity, opens registration, or overrules a closing.</summary>
+    /// <summary>Opens registration, or overrules a closing.</summary>
     private async Task<DeskResponse> ChangeStateOrOverruleClosing(
         DeskRequest request,
         ActivityView activity,
@@ -204,12 +188,12 @@ internal sealed class ActivityEditPages(
                     goesOn: request.PressedButton == ActivityButtons.GoAhead,
                     cancellation
                 ),
-            ActivityButtons.Open or ActivityButtons.Confirm => await grain.Edit(
+            ActivityButtons.Open => await grain.Edit(
                 request.CreateCommand(),
                 null,
                 ActivityChange.None with
                 {
-                    Then = RequestedStep(request),
+                    Then = ActivityStep.Open,
                 },
                 cancellation
             ),
@@ -219,7 +203,6 @@ internal sealed class ActivityEditPages(
         var message = request.PressedButton switch
         {
             ActivityButtons.Open => ActivityMessages.SignUpOpened,
-            ActivityButtons.Confirm => ActivityMessages.Published,
             _ => ActivityMessages.ChangesSaved,
         };
         return moved.Succeeded

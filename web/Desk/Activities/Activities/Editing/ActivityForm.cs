@@ -72,9 +72,7 @@ internal static class ActivityForm
         return form.BeginFold(Form.Unplaced);
     }
 
-    /// <summary>Pages and scripts of earlier releases have two buttons, with and without sign-up.</summary>
-    public static bool IsPublishRequest(DeskRequest request) =>
-        request.PressedButton is ActivityButtons.Publish or ActivityButtons.Open or ActivityButtons.Confirm;
+    public static bool IsPublishRequest(DeskRequest request) => request.PressedButton == ActivityButtons.Publish;
 
     private static void AddLocationFields(Form<ActivityProfile> form, DeskRequest request, ActivityView? activity)
     {

@@ -77,9 +77,8 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
                 StoredActivity is { State: ActivityState.Confirmed, Profile.Access: not OfferingAccess.SignUp };
             return Request.PressedButton switch
             {
-                ActivityButtons.Open => ActivityStep.Open,
                 ActivityButtons.Publish when opens => ActivityStep.Open,
-                ActivityButtons.Publish or ActivityButtons.Confirm => ActivityStep.Confirm,
+                ActivityButtons.Publish => ActivityStep.Confirm,
                 "" or DeskButtons.Save when opens && getsSignUp => ActivityStep.Open,
                 _ => ActivityStep.None,
             };

@@ -80,8 +80,8 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     private List<DayRow> Rows => field ??= ReadRows();
 
     /// <summary>
-    /// True if times were typed into inputs that the form no longer has: a colleague has changed the days, or the page
-    /// is from an earlier release. Merging alone would drop them without a word.
+    /// True if times were typed into inputs that the form no longer has, because a colleague has changed the days.
+    /// Merging alone would drop them without a word.
     /// </summary>
     public static bool HasOutdatedInput(DeskRequest request, ActivityView activity)
     {
