@@ -43,7 +43,7 @@ internal static class NearSpellings
             return null;
         }
 
-        var distance = EditDistance(typed, name);
+        var distance = EditDistance.Count(typed, name);
         return distance <= maxDistance ? distance : null;
     }
 
@@ -59,34 +59,5 @@ internal static class NearSpellings
         }
 
         return missing;
-    }
-
-    /// <summary>
-    /// The letters that are wrong, missing, too many, or swapped with the next one (optimal string alignment).
-    /// </summary>
-    private static int EditDistance(string typed, string name)
-    {
-        var before = new int[name.Length + 1];
-        var last = Enumerable.Range(0, name.Length + 1).ToArray();
-        var row = new int[name.Length + 1];
-        for (var i = 1; i <= typed.Length; i++)
-        {
-            row[0] = i;
-            for (var j = 1; j <= name.Length; j++)
-            {
-                row[j] = Math.Min(
-                    Math.Min(last[j], row[j - 1]) + 1,
-                    last[j - 1] + (typed[i - 1] == name[j - 1] ? 0 : 1)
-                );
-                if (i > 1 && j > 1 && typed[i - 1] == name[j - 2] && typed[i - 2] == name[j - 1])
-                {
-                    row[j] = Math.Min(row[j], before[j - 2] + 1);
-                }
-            }
-
-            (before, last, row) = (last, row, before);
-        }
-
-        return last[name.Length];
     }
 }

@@ -6,8 +6,7 @@ namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>
 /// Reads a WordPress export as XML that can be parsed. WordPress copies texts into it as they are, also with control
-/// characters from Word, which XML forbids, and with bytes that are not UTF-8. Messages of PHP can stand before the
-/// document.
+/// characters from Word, which XML forbids. Messages of PHP can stand before the document.
 /// </summary>
 internal sealed partial class SanitisedExportReader : TextReader
 {
@@ -19,12 +18,10 @@ internal sealed partial class SanitisedExportReader : TextReader
     private int _next,
         _end;
 
+    /// <exception cref="DecoderFallbackException">The bytes do not fit the declared character set.</exception>
     public SanitisedExportReader(Stream file)
     {
-        _file = new(
-            file,
-            Encoding.GetEncoding("utf-8", EncoderFallback.ReplacementFallback, new Windows1252Fallback())
-        );
+        _file = DeclaredCharset.OpenStrictReader(file);
         _end = _file.ReadBlock(_begun);
         _next = DocumentStartPattern().Match(new string(_begun, 0, _end)) is { Success: true } match ? match.Index : 0;
     }
@@ -89,42 +86,4 @@ internal sealed partial class SanitisedExportReader : TextReader
 
     [GeneratedRegex(@"<\?xml|<rss")]
     private static partial Regex DocumentStartPattern();
-
-    /// <summary>Reads bytes that are not UTF-8 as windows-1252, as old texts in a newer database are.</summary>
-    private sealed class Windows1252Fallback : DecoderFallback
-    {
-        public override int MaxCharCount => 4;
-
-        public override DecoderFallbackBuffer CreateFallbackBuffer() => new Buffer();
-
-        private sealed class Buffer : DecoderFallbackBuffer
-        {
-            private string _text = "";
-            private int _place;
-
-            public override int Remaining => _text.Length - _place;
-
-            public override bool Fallback(byte[] bytesUnknown, int index)
-            {
-                _text = string.Concat(bytesUnknown.Select(it => ControlCharacters.FromWindows1252(it)));
-                _place = 0;
-                return true;
-            }
-
-            public override char GetNextChar() => _place < _text.Length ? _text[_place++] : '\0';
-
-            public override bool MovePrevious()
-            {
-                var isPossible = _place > 0;
-                _place -= isPossible ? 1 : 0;
-                return isPossible;
-            }
-
-            public override void Reset()
-            {
-                _text = "";
-                _place = 0;
-            }
-        }
-    }
 }

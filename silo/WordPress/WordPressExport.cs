@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml;
 using System.Xml.Linq;
@@ -68,7 +69,8 @@ internal sealed partial record WordPressExport(
         List<WordPressItem> items = [];
         try
         {
-            using SanitisedExportReader reader = new(File.OpenRead(file));
+            using var stream = File.OpenRead(file);
+            using SanitisedExportReader reader = new(stream);
             using var xml = XmlReader.Create(reader, settings);
             while (!xml.EOF)
             {
@@ -89,6 +91,13 @@ internal sealed partial record WordPressExport(
                     xml.Read();
                 }
             }
+        }
+        catch (DecoderFallbackException e)
+        {
+            throw new SiloRefusedException(
+                $"'{file}' is not in the character set that its first line declares, so letters such as æ, ø and å would be garbled. Open it in a text editor, correct those letters, and save it as UTF-8 with encoding=\"UTF-8\" in that line.",
+                e
+            );
         }
         catch (XmlException e) when (items.Count > 0)
         {

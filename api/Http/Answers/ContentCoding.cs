@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using Microsoft.Extensions.Primitives;
+using Microsoft.Net.Http.Headers;
 
 namespace NetworkBackend.Api.Http.Answers;
 
@@ -19,23 +20,12 @@ internal static class ContentCodings
     /// <summary>The best coding that the client accepts.</summary>
     public static ContentCoding Negotiate(StringValues acceptEncoding)
     {
-        var best = ContentCoding.Identity;
-        foreach (var line in acceptEncoding)
+        if (!StringWithQualityHeaderValue.TryParseList(acceptEncoding, out var codings))
         {
-            foreach (var range in line.AsSpan().Split(','))
-            {
-                var part = line.AsSpan()[range].Trim();
-                var semicolon = part.IndexOf(';');
-                var name = semicolon < 0 ? part : part[..semicolon].TrimEnd();
-                var coding = Parse(name);
-                if (coding > best && (semicolon < 0 || !IsZeroQuality(part[(semicolon + 1)..])))
-                {
-                    best = coding;
-                }
-            }
+            return ContentCoding.Identity;
         }
 
-        return best;
+        return codings.Max(it => it.Quality == 0 ? ContentCoding.Identity : Parse(it.Value));
     }
 
     private static ContentCoding Parse(ReadOnlySpan<char> name)
@@ -68,12 +58,5 @@ internal static class ContentCodings
         }
 
         return packed.ToArray();
-    }
-
-    private static bool IsZeroQuality(ReadOnlySpan<char> parameter)
-    {
-        var text = parameter.Trim();
-        return text.StartsWith("q=", StringComparison.OrdinalIgnoreCase)
-            && text[2..].Trim().TrimEnd('0').TrimEnd('.') is "" or "0";
     }
 }

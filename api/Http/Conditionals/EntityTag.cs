@@ -40,16 +40,16 @@ internal readonly record struct EntityTag(string Value)
     /// </summary>
     public string? FindMatchingClientTag(StringValues ifNoneMatch)
     {
-        foreach (var line in ifNoneMatch)
+        if (!EntityTagHeaderValue.TryParseList(ifNoneMatch, out var tags))
         {
-            foreach (var range in line.AsSpan().Split(','))
+            return null;
+        }
+
+        foreach (var tag in tags.Select(it => it.Tag))
+        {
+            if (tag == "*" || MatchesInAnyCoding(tag))
             {
-                var tag = line.AsSpan()[range].Trim();
-                tag = tag.StartsWith("W/") ? tag[2..] : tag;
-                if (tag.SequenceEqual("*") || MatchesInAnyCoding(tag))
-                {
-                    return tag.Length == 1 ? Value : tag.ToString();
-                }
+                return tag == "*" ? Value : tag.ToString();
             }
         }
 
@@ -82,14 +82,12 @@ internal readonly record struct EntityTag(string Value)
     /// </remarks>
     public static long? ParseVersion(string text)
     {
-        var tag = text.AsSpan().Trim();
-        tag = tag.StartsWith("W/") ? tag[2..] : tag;
-        if (tag.Length < 2 || tag[0] != '"' || tag[^1] != '"' || tag[1..^1].Contains('"'))
+        if (!EntityTagHeaderValue.TryParse(text, out var tag) || tag.Tag == "*")
         {
             return null;
         }
 
-        var inner = tag[1..^1];
+        var inner = tag.Tag.AsSpan()[1..^1];
         var dash = inner.IndexOf('-');
         var digits = dash < 0 ? inner : inner[..dash];
         return long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0

@@ -178,7 +178,7 @@ internal sealed record PictureUpload(
     }
 
     private static bool HasPictureContentType(HttpRequest request) =>
-        request.ContentType?.Split(';')[0].Trim() is { } type
+        request.GetTypedHeaders().ContentType?.MediaType.Value is { } type
         && mediaTypes.Contains(type, StringComparer.OrdinalIgnoreCase);
 
     private static PictureUpload FromProblem(Problem problem) =>

@@ -13,6 +13,9 @@ internal static class SourceApiRules
             2.0, RDF, Atom 0.3 and 1.0, JSON Feed. If you set `held`, every imported item stays a draft until an editor
             publishes it. If the scopes of your API key lack `updates.publish`, the server always sets `held`.
 
+            The feed is read in the character set that it declares. If that would garble its letters, or if its JSON is
+            invalid, nothing is read, and the poll fails with `feed.encoding_wrong` or `feed.not_quite_json`.
+
             Each item of the feed becomes an [update](/docs/manual/api/updates) with `origin: imported`. The update gets
             the item's original publication date. If all items of the feed have the same date, the server uses the time
             of import instead.

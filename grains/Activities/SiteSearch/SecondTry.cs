@@ -147,7 +147,7 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
         var titleWords = await titles.ReadWords(cancellation);
         var corrections = helpWords
             .Concat(titleWords)
-            .Where(it => HelpWordMatches.IsTypo(word, it) && !WordForms.IsStopWord(it))
+            .Where(it => EditDistance.IsAtMostOne(word, it) && !WordForms.IsStopWord(it))
             .Distinct()
             .OrderByDescending(helpWords.Contains)
             .ThenByDescending(it => it.Length)
@@ -192,7 +192,7 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
         var name = PlaceSpelling.LookupKeyOf(sought.Place.Name);
         var isClose =
             !sought.IsGuess
-            || HelpWordMatches.IsTypo(PlaceSpelling.ToPlainLetters(word.Key), PlaceSpelling.ToPlainLetters(name));
+            || EditDistance.IsAtMostOne(PlaceSpelling.ToPlainLetters(word.Key), PlaceSpelling.ToPlainLetters(name));
         return isClose && PlaceList.Instance.IsWellKnownTown(sought.Place) ? new(sought, [word]) : null;
     }
 

@@ -86,13 +86,10 @@ internal static partial class HearingReader
     /// </summary>
     public static ImmutableArray<FoundHearing>? TryParseList(FetchResult.Content content, DateTimeOffset now)
     {
-        var text = FeedTextDecoder
-            .Decode(content.Body.Span, content.ContentType, new FlawList())
-            .TrimStart('\uFEFF')
-            .TrimStart();
-        if (text.StartsWith('{'))
+        var (text, isGarbled) = DeclaredCharset.Decode(content.Body.Span, content.ContentType);
+        if (text.AsSpan().TrimStart().StartsWith('{'))
         {
-            return ParseStortingetJson(text);
+            return isGarbled ? null : ParseStortingetJson(text);
         }
 
         var feed = FeedReader.Read(content.Body, content.ContentType, content.FinalAddress, now);

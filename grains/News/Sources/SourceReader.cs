@@ -194,7 +194,12 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         if (document.Format is SourceFormat.None or SourceFormat.Page)
         {
             var flaw = document.Flaws.FirstOrDefault(it =>
-                it.Code is FlawCodes.IsAPage or FlawCodes.NotAFeed or FlawCodes.Empty
+                it.Code
+                    is FlawCodes.IsAPage
+                        or FlawCodes.NotAFeed
+                        or FlawCodes.Empty
+                        or FlawCodes.WrongEncoding
+                        or FlawCodes.NotQuiteJson
             ) ?? new(FlawCodes.NotAFeed, "The document is not a feed.", 1);
             var feeds = string.Join(", ", document.DiscoveredFeeds.Select(it => it.Address));
             return FailedPollResult(

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Xml;
 using NetworkBackend.Lists.Files.Excel;
 using NetworkBackend.Lists.Files.Word;
@@ -29,6 +30,9 @@ internal enum ListFileError
 
     /// <summary>A PDF, a picture, or another program's file.</summary>
     OtherFormat,
+
+    /// <summary>A text file in a character set that cannot be read, such as that of an old Mac or of DOS.</summary>
+    GarbledLetters,
 
     /// <summary>An Excel or Word file without any table, or a damaged one.</summary>
     NoTable,
@@ -68,7 +72,7 @@ internal sealed record ListFile(
 /// rows. It converts each file to tab-separated text, in which <c>~~text~~</c> marks struck-out text and <c>←</c> marks
 /// a merged cell. A table that staff paste into the form is tab-separated text too, so the same parsing rules apply to
 /// both. The server stores nothing between showing a preview of the import and publishing the offerings.</para>
-/// <para>Rejected alternative: ExcelDataReader (3.6). It reports merged cells, heights of rows and widths of columns,
+/// <para>Rejected alternative: ExcelDataReader for .xlsx. It reports merged cells, heights of rows and widths of columns,
 /// and reads <c>.xls</c>. It does not report fonts, so struck-out rows would be published. Detecting those rows would
 /// take a second parser for the same cells, and Word files need a parser of their own anyway.</para>
 /// <para>Rejected alternative: The Open XML SDK. It loads at least a whole row, the styles and the shared strings into
@@ -90,12 +94,40 @@ internal static class ListFiles
             { Length: > MaxBytes } => (null, ListFileError.TooLarge),
             [0xD0, 0xCF, 0x11, 0xE0, ..] => (null, ListFileError.OldOrLocked),
             [(byte)'P', (byte)'K', < 8, ..] => ReadOfficePackage(file),
-            _ when TextFiles.Decode(file) is { } text && !IsHtmlOrXml(text) => (
-                new(text, "", [], HiddenTableParts.None),
-                null
-            ),
-            _ => (null, ListFileError.OtherFormat),
+            _ => ReadTextFile(file),
         };
+
+    private static (ListFile? File, ListFileError? Error) ReadTextFile(byte[] file)
+    {
+        string text;
+        try
+        {
+            text = TextFiles.Decode(file);
+        }
+        catch (DecoderFallbackException)
+        {
+            return (null, ListFileError.GarbledLetters);
+        }
+
+        if (IsOtherFormat(text))
+        {
+            return (null, ListFileError.OtherFormat);
+        }
+
+        return TextFiles.IsGarbled(text)
+            ? (null, ListFileError.GarbledLetters)
+            : (new(text, "", [], HiddenTableParts.None), null);
+    }
+
+    private static bool IsOtherFormat(string text)
+    {
+        var isBinary =
+            text.AsSpan().ContainsAnyInRange('\u0001', '\u0008')
+            || text.AsSpan().ContainsAnyInRange('\u000E', '\u001B');
+        var isDocument =
+            text.StartsWith("%PDF", StringComparison.Ordinal) || text.StartsWith(@"{\rtf", StringComparison.Ordinal);
+        return isBinary || isDocument || IsHtmlOrXml(text);
+    }
 
     /// <summary>Excel and Word also save web pages and plain XML.</summary>
     private static bool IsHtmlOrXml(string text) =>

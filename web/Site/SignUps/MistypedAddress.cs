@@ -1,3 +1,5 @@
+using NetworkBackend.Places;
+
 namespace NetworkBackend.Web.SignUps;
 
 /// <summary>
@@ -56,33 +58,8 @@ internal static class MistypedAddress
         }
 
         var meant = common.FirstOrDefault(it =>
-            DiffersByOneTypo(typed, typed.Contains('.') ? it : it.Split('.')[0]) || it.Split('.')[0] == typed
+            it != typed && EditDistance.IsAtMostOne(typed, typed.Contains('.') ? it : it.Split('.')[0])
         );
         return meant is null ? null : $"{name}@{meant}";
-    }
-
-    /// <summary>True if one letter is missing, too many or wrong, or two neighbours have changed places.</summary>
-    private static bool DiffersByOneTypo(string typed, string meant)
-    {
-        var same = typed.Zip(meant).TakeWhile(it => it.First == it.Second).Count();
-        var rest = typed[same..];
-        var right = meant[same..];
-        if (rest.Length == right.Length + 1)
-        {
-            return rest[1..] == right;
-        }
-
-        if (rest.Length + 1 == right.Length)
-        {
-            return rest == right[1..];
-        }
-
-        if (rest.Length != right.Length || rest.Length == 0)
-        {
-            return false;
-        }
-
-        var startsSwapped = rest.Length > 1 && rest[0] == right[1] && rest[1] == right[0];
-        return rest[1..] == right[1..] || (startsSwapped && rest[2..] == right[2..]);
     }
 }

@@ -1,3 +1,4 @@
+using NetworkBackend.Places;
 using NetworkBackend.Sources.Recognising;
 
 namespace NetworkBackend.Activities;
@@ -32,8 +33,8 @@ internal static class ContactComparison
         {
             ([], []) => true,
             ([], _) or (_, []) => first.FirstOrDefault() == second.FirstOrDefault(),
-            ([var was], [var replacement]) => HasSwappedLetters(was, replacement)
-                || (first[0] == second[0] && DiffersByOneLetter(was, replacement)),
+            ([var was], [var replacement]) => EditDistance.IsAtMostOne(was, replacement)
+                && (first[0] == second[0] || HasSameLetters(was, replacement)),
             _ => false,
         };
     }
@@ -100,21 +101,5 @@ internal static class ContactComparison
         return string.Concat(sound.Where((letter, i) => i == 0 || letter != sound[i - 1]));
     }
 
-    /// <summary>True if one letter is missing, too many or wrong.</summary>
-    private static bool DiffersByOneLetter(string one, string other) =>
-        DifferingParts(one, other) is ({ Length: <= 1 }, { Length: <= 1 });
-
-    /// <summary>True if two neighbouring letters have changed places.</summary>
-    private static bool HasSwappedLetters(string one, string other) =>
-        DifferingParts(one, other) is ({ Length: 2 } was, { Length: 2 } replacement)
-        && was[0] == replacement[1]
-        && was[1] == replacement[0];
-
-    /// <summary>What is between the same beginning and the same end.</summary>
-    private static (string One, string Other) DifferingParts(string one, string other)
-    {
-        var start = one.Zip(other).TakeWhile(it => it.First == it.Second).Count();
-        var end = one[start..].Reverse().Zip(other[start..].Reverse()).TakeWhile(it => it.First == it.Second).Count();
-        return (one[start..^end], other[start..^end]);
-    }
+    private static bool HasSameLetters(string one, string other) => one.Order().SequenceEqual(other.Order());
 }

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using NetworkBackend.Places;
 using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.OpenDoors.HelpWords;
@@ -92,27 +93,11 @@ internal static class HelpWordMatches
         || (
             help.Word.Length >= MinLengthForTypo
             && !WordForms.HasNoLetters(help.Word)
-            && (typedWord.Word.StartsWith(help.Word, StringComparison.Ordinal) || IsTypo(typedWord.Word, help.Word))
+            && (
+                typedWord.Word.StartsWith(help.Word, StringComparison.Ordinal)
+                || EditDistance.IsAtMostOne(typedWord.Word, help.Word)
+            )
         );
-
-    /// <summary>True if one letter is wrong, missing, too many, or swapped with the next one.</summary>
-    public static bool IsTypo(string typed, string word)
-    {
-        var same = typed.AsSpan().CommonPrefixLength(word);
-        var rest = typed.AsSpan(same);
-        var meant = word.AsSpan(same);
-        return (typed.Length - word.Length) switch
-        {
-            0 => rest.IsEmpty
-                || rest[1..].SequenceEqual(meant[1..])
-                || (
-                    rest.Length > 1 && rest[0] == meant[1] && rest[1] == meant[0] && rest[2..].SequenceEqual(meant[2..])
-                ),
-            1 => rest[1..].SequenceEqual(meant),
-            -1 => rest.SequenceEqual(meant[1..]),
-            _ => false,
-        };
-    }
 
     /// <summary>A word with the forms under which it is found.</summary>
     private sealed record TypedWord(string Word, ImmutableArray<string> Forms);

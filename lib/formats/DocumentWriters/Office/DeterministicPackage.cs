@@ -11,23 +11,33 @@ internal static class DeterministicPackage
 {
     private const string Types = "[Content_Types].xml";
 
+    private static readonly DateTimeOffset earliestZipDate = new(1980, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
     public static byte[] Rewrite(Stream package)
     {
         package.Position = 0;
-        using ZipArchive archive = new(package, ZipArchiveMode.Read);
-        return UncompressedZip.Create(
-            archive
-                .Entries.OrderBy(it => it.FullName != Types)
-                .ThenBy(it => it.FullName, StringComparer.Ordinal)
-                .Select(it => (it.FullName, ReadEntryBytes(it)))
-        );
+        using ZipArchive source = new(package, ZipArchiveMode.Read);
+        var entries = source
+            .Entries.OrderBy(it => it.FullName != Types)
+            .ThenBy(it => it.FullName, StringComparer.Ordinal);
+        using MemoryStream bytes = new();
+        using (ZipArchive target = new(bytes, ZipArchiveMode.Create, leaveOpen: true))
+        {
+            foreach (var entry in entries)
+            {
+                CopyEntry(entry, target);
+            }
+        }
+
+        return bytes.ToArray();
     }
 
-    private static byte[] ReadEntryBytes(ZipArchiveEntry entry)
+    private static void CopyEntry(ZipArchiveEntry entry, ZipArchive target)
     {
+        var copy = target.CreateEntry(entry.FullName, CompressionLevel.NoCompression);
+        copy.LastWriteTime = earliestZipDate;
         using var content = entry.Open();
-        using MemoryStream bytes = new();
-        content.CopyTo(bytes);
-        return bytes.ToArray();
+        using var output = copy.Open();
+        content.CopyTo(output);
     }
 }

@@ -6,7 +6,7 @@ namespace NetworkBackend.Sources.Reading;
 
 /// <summary>
 /// Parses feeds: RSS 0.9x to 2.0, RDF, Atom 0.3 and 1.0, JSON Feed 1.0 and 1.1. The content decides about the format,
-/// not the media type. Pure; never throws. As much as possible of a broken feed is read, and its flaws are listed. The
+/// not the media type. Pure; never throws. As much as possible of broken XML is read, and its flaws are listed. The
 /// time is proportional to the size of the content, which the caller limits.
 /// </summary>
 internal static class FeedReader
@@ -28,9 +28,22 @@ internal static class FeedReader
     )
     {
         FlawList flaws = new();
-        var text = FeedTextDecoder.Decode(content.Span, contentType, flaws).TrimStart('\uFEFF');
-        var document = Read(text, new FeedParseContext(address, now, flaws, language));
-        return document with { Flaws = [.. flaws.All] };
+        var (text, isGarbled) = DeclaredCharset.Decode(content.Span, contentType);
+        var document = Read(text.TrimStart('\uFEFF'), new FeedParseContext(address, now, flaws, language));
+
+        // A page is only searched for links to its feeds.
+        if (isGarbled && document.Format is not (SourceFormat.None or SourceFormat.Page))
+        {
+            const string Detail =
+                "The feed is not in the character set that it declares, so its letters would be garbled. "
+                + "Make the website send it as UTF-8, with charset=utf-8.";
+            return new() { Flaws = [new(FlawCodes.WrongEncoding, Detail, Count: 1)] };
+        }
+
+        return document with
+        {
+            Flaws = [.. flaws.All],
+        };
     }
 
     private static ParsedFeed Read(string text, FeedParseContext context)

@@ -1,6 +1,6 @@
 namespace NetworkBackend.Sources.Reading;
 
-/// <summary>The flaws that feeds can have. The codes are public and never change.</summary>
+/// <summary>The flaws that feeds can have. The codes are public.</summary>
 internal static class FlawCodes
 {
     /// <summary>The document is empty.</summary>
@@ -12,17 +12,8 @@ internal static class FlawCodes
     /// <summary>The document is an HTML page. The feeds that it links to are listed.</summary>
     public const string IsAPage = "feed.is_a_page";
 
-    /// <summary>The declared encoding is wrong. The actual one was used.</summary>
+    /// <summary>The bytes do not fit the declared character set, so nothing was read.</summary>
     public const string WrongEncoding = "feed.encoding_wrong";
-
-    /// <summary>The declared encoding is unknown. UTF-8 was used.</summary>
-    public const string UnknownEncoding = "feed.encoding_unknown";
-
-    /// <summary>Some bytes have another encoding than the rest. They were read as windows-1252.</summary>
-    public const string MixedEncodings = "feed.encoding_mixed";
-
-    /// <summary>Some bytes are invalid in every likely encoding.</summary>
-    public const string CharactersLost = "feed.characters_lost";
 
     /// <summary>Characters that are not allowed in documents were removed.</summary>
     public const string ForbiddenCharacters = "feed.forbidden_characters";
@@ -66,7 +57,7 @@ internal static class FlawCodes
     /// <summary>A text is too long, and was shortened.</summary>
     public const string TooLong = "item.too_long";
 
-    /// <summary>The JSON is invalid, and was repaired.</summary>
+    /// <summary>The JSON is invalid, so nothing was read.</summary>
     public const string NotQuiteJson = "feed.not_quite_json";
 
     /// <summary>A URL is not http or https, and was removed.</summary>

@@ -11,14 +11,8 @@ public class ReadingAList
         "Navn;Dag;Tid;Sted\nÅpen kafé;mandag;10-14;Storgata 5\nSelvhjelp på kvelden;tirsdag;18-20;Møterom 2\n";
 
     [Theory]
-    [
-        InlineData("utf-8", false),
-        InlineData("utf-8", true),
-        InlineData("utf-16", true),
-        InlineData("utf-16", false),
-        InlineData("utf-16BE", true)
-    ]
-    [InlineData("windows-1252", false), InlineData("macintosh", false), InlineData("ibm850", false)]
+    [InlineData("utf-8", false), InlineData("utf-8", true), InlineData("utf-16", true), InlineData("utf-16BE", true)]
+    [InlineData("windows-1252", false)]
     public void every_text_encoding_that_excel_exports_is_read(string name, bool hasMark)
     {
         var encoding = CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
@@ -57,18 +51,34 @@ public class ReadingAList
     public void decomposed_unicode_letters_from_a_mac_are_normalised() =>
         Assert.Equal("Åpen kafé", ListedTable.FindIn(Plain.Normalize(NormalizationForm.FormD))!.Rows[0].Cells[0]);
 
-    [Fact]
-    public void nul_characters_in_a_file_are_removed() =>
-        Assert.Equal(
-            Plain,
-            ListFiles
-                .Read(Encoding.UTF8.GetBytes(Plain.Replace("mandag", "mandag\0\0", StringComparison.Ordinal)))
-                .File?.TableText
-        );
+    [Theory]
+    [InlineData("macintosh", "Åpen dør"), InlineData("macintosh", "Kafé"), InlineData("macintosh", "Tur 10–14")]
+    [InlineData("ibm850", "Gåtur"), InlineData("ibm850", "Kafé"), InlineData("ibm850", "Ærlig talt")]
+    [InlineData("utf-16", "Tur")]
+    public void a_file_whose_letters_would_be_garbled_is_refused(string name, string title)
+    {
+        var encoding = CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
+
+        var (_, error) = ListFiles.Read(encoding.GetBytes($"Navn;Dag\n{title};mandag\n"));
+
+        Assert.Equal(ListFileError.GarbledLetters, error);
+    }
+
+    [Theory, InlineData("C3"), InlineData("EFBBBFC3")]
+    public void damaged_utf8_is_refused(string beginning)
+    {
+        var (_, error) = ListFiles.Read([.. Convert.FromHexString(beginning), .. Encoding.UTF8.GetBytes(Plain)]);
+
+        Assert.Equal(ListFileError.GarbledLetters, error);
+    }
 
     [Fact]
-    public void an_invalid_utf8_byte_does_not_damage_the_other_letters() =>
-        Assert.Equal($"\uFFFD{Plain}", ListFiles.Read([0xC3, .. Encoding.UTF8.GetBytes(Plain)]).File?.TableText);
+    public void a_lone_quotation_mark_in_a_file_loses_no_row()
+    {
+        var (file, _) = ListFiles.Read(Encoding.Latin1.GetBytes("Navn;Dag\nKafé;mandag\n\";tirsdag\nTur;onsdag\n"));
+
+        Assert.Equal(3, ListedTable.FindIn(file!.TableText)!.Rows.Length);
+    }
 
     [Fact]
     public void rows_keep_their_line_numbers_from_the_file() =>

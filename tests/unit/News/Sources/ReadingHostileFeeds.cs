@@ -129,6 +129,27 @@ public partial class ReadingHostileFeeds
         FeedCleaner.Clean(read, "Bikuben", "nb");
     }
 
+    [Theory]
+    [InlineData("<a ", "b='c' ", FlawCodes.TooManyAttributes)]
+    [InlineData("", "<a/>", FlawCodes.TooManyElements)]
+    [InlineData("", "<a>", FlawCodes.TooDeep)]
+    public void a_feed_of_5_mb_beyond_a_limit_keeps_its_earlier_item_within_bounded_memory(
+        string beginning,
+        string piece,
+        string flaw
+    )
+    {
+        var flood = string.Concat(Enumerable.Repeat(piece, 5_000_000 / piece.Length));
+        var bytes = Encoding.UTF8.GetBytes(GivenFeeds.Rss($"{GivenFeeds.Item("Først", "Tekst")}{beginning}{flood}"));
+        var allocatedBefore = GC.GetAllocatedBytesForCurrentThread();
+
+        var read = GivenFeeds.Read(bytes);
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - allocatedBefore, 0, 300_000_000);
+        Assert.Equal("Først", Assert.Single(read.Items).Title);
+        Assert.Contains(read.Flaws, it => it.Code == flaw);
+    }
+
     /// <summary>Nothing that comes out of it runs, or leads anywhere but to the web.</summary>
     private static void CheckOutcome(ParsedFeed read)
     {

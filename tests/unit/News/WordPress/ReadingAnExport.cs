@@ -35,13 +35,27 @@ public sealed class ReadingAnExport : IDisposable
     }
 
     [Fact]
-    public void invalid_utf8_bytes_are_read_in_a_legacy_encoding()
+    public void an_export_is_read_in_its_declared_character_set()
     {
-        _site.Add("Bl@b@r", "Bærum", "x");
-        var item = Assert.Single(
-            Read(text => text, bytes => [.. bytes.Select(it => it == '@' ? (byte)0xE5 : it)]).Items
+        _site.Add("Blåbær", "Tekst.", "x");
+
+        var export = Read(DeclareLatin1, bytes => Encoding.Convert(Encoding.UTF8, Encoding.Latin1, bytes));
+
+        Assert.Equal("Blåbær", Assert.Single(export.Items).TitleHtml);
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void an_export_whose_letters_would_be_garbled_is_refused_with_advice(bool declaresLatin1)
+    {
+        _site.Add("Blåbær", "Tekst.", "x");
+
+        var refused = Assert.Throws<SiloRefusedException>(() =>
+            declaresLatin1
+                ? Read(DeclareLatin1)
+                : Read(text => text, bytes => Encoding.Convert(Encoding.UTF8, Encoding.Latin1, bytes))
         );
-        Assert.Equal(("Blåbår", "Bærum"), (item.TitleHtml, item.Content));
+
+        Assert.Contains("save it as UTF-8", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -143,4 +157,7 @@ public sealed class ReadingAnExport : IDisposable
         File.WriteAllBytes(file, (bytes ?? (it => it))(text));
         return WordPressExport.Read(file);
     }
+
+    private static string DeclareLatin1(string export) =>
+        export.Replace("UTF-8", "ISO-8859-1", StringComparison.OrdinalIgnoreCase);
 }

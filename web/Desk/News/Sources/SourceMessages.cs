@@ -124,6 +124,16 @@ internal sealed class SourceMessages : IDeskMessages
             "Adressa går til ei vanleg nettside. Lagre henne på nytt under «Endre adressa», så finn vi nyheitene.",
             "This is an ordinary web page. Save it again under ‘Change address’, and we will find its news."),
         new(
+            "feed.encoding_wrong",
+            "Æ, ø og å ville blitt feil, så ingenting er hentet. Be den som lager nettsiden, sende nyhetene som UTF-8.",
+            "Æ, ø og å ville vorte feil, så ingenting er henta. Be den som lagar nettsida, sende nyheitene som UTF-8.",
+            "Letters such as æ, ø and å would be garbled, so nothing was fetched. Ask whoever runs the website to send its news as UTF-8."),
+        new(
+            "feed.not_quite_json",
+            "Nyhetene kom fram ufullstendige eller skadet. Si fra til den som lager nettsiden, hvis det varer.",
+            "Nyheitene kom fram ufullstendige eller skadde. Sei frå til den som lagar nettsida, om det varer.",
+            "The news arrived incomplete or damaged. If this lasts, tell whoever runs the website."),
+        new(
             "source.address_not_public",
             "Adressen går til et lukket nettverk. Bruk en adresse som alle kan åpne.",
             "Adressa går til eit lukka nettverk. Bruk ei adresse som alle kan opne.",

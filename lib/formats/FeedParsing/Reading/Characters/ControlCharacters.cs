@@ -6,7 +6,7 @@ namespace NetworkBackend.Sources.Reading.Characters;
 /// <summary>Replaces control characters by what the writing program meant.</summary>
 internal static class ControlCharacters
 {
-    private static readonly Encoding windows = EncodingNames.FindStrictEncoding("windows-1252")!;
+    private static readonly Encoding windows = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
     private static readonly SearchValues<char> separators = SearchValues.Create("\v\f\u001C\u001D\u001E\u001F");
 
     /// <summary>

@@ -1,76 +1,30 @@
 using System.Collections.Frozen;
-using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Sources.Reading.Dates;
 
-/// <summary>
-/// Time zones by the names in dates (RFC 822, 5.1, with the corrections of RFC 2822, 4.3), and common European ones.
-/// </summary>
-internal static class FeedTimeZones
+/// <summary>The names of zones that .NET does not read: those of RFC 822, 5.1, and common others.</summary>
+internal static partial class FeedTimeZones
 {
     // csharpier-ignore
-    private static readonly FrozenDictionary<string, double> hours = new Dictionary<string, double>(StringComparer.OrdinalIgnoreCase)
+    private static readonly FrozenDictionary<string, string> offsets = new Dictionary<string, string>
     {
-        ["UT"] = 0, ["UTC"] = 0, ["GMT"] = 0, ["Z"] = 0, ["WET"] = 0,
-        ["EST"] = -5, ["EDT"] = -4, ["CST"] = -6, ["CDT"] = -5, ["MST"] = -7, ["MDT"] = -6, ["PST"] = -8, ["PDT"] = -7,
-        ["AST"] = -4, ["ADT"] = -3, ["AKST"] = -9, ["AKDT"] = -8, ["HST"] = -10, ["NST"] = -3.5, ["NDT"] = -2.5,
-        ["WEST"] = 1, ["BST"] = 1, ["CET"] = 1, ["MET"] = 1, ["MEZ"] = 1, ["CEST"] = 2, ["MEST"] = 2, ["MESZ"] = 2, ["EET"] = 2, ["EEST"] = 3, ["MSK"] = 3,
-        ["IST"] = 5.5, ["JST"] = 9, ["KST"] = 9, ["AEST"] = 10, ["AEDT"] = 11, ["NZST"] = 12, ["NZDT"] = 13,
+        ["UT"] = "+00", ["UTC"] = "+00", ["GMT"] = "+00", ["WET"] = "+00", ["WEST"] = "+01", ["BST"] = "+01",
+        ["CET"] = "+01", ["MET"] = "+01", ["MEZ"] = "+01", ["CEST"] = "+02", ["MEST"] = "+02", ["MESZ"] = "+02", ["EET"] = "+02", ["EEST"] = "+03",
+        ["EST"] = "-05", ["EDT"] = "-04", ["CST"] = "-06", ["CDT"] = "-05", ["MST"] = "-07", ["MDT"] = "-06", ["PST"] = "-08", ["PDT"] = "-07",
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>True for the name of a known zone.</summary>
-    public static bool IsKnown(string zone) => UtcOffsetOf(zone) is not null || FindByIanaName(zone) is not null;
+    /// <summary>Writes a known zone after the time as an offset. An offset beside its name decides.</summary>
+    public static string WithNumericZone(string date) =>
+        ZonePattern()
+            .Replace(date, zone =>
+                offsets.TryGetValue(zone.Groups["name"].Value, out var offset)
+                    ? $" {(zone.Groups["offset"].Success ? zone.Groups["offset"].Value : offset)}"
+                    : zone.Value
+            );
 
-    /// <summary>The offset from UTC, also for places such as Europe/Oslo, where it changes with the season.</summary>
-    /// <param name="local">The local time.</param>
-    public static TimeSpan? UtcOffsetOf(string zone, DateTime local) =>
-        UtcOffsetOf(zone) ?? FindByIanaName(zone)?.GetUtcOffset(local);
-
-    /// <summary>
-    /// The offset from UTC; null for a missing or unknown zone. Military letters count as UTC, because their
-    /// specification had the wrong sign.
-    /// </summary>
-    public static TimeSpan? UtcOffsetOf(string zone)
-    {
-        var name = zone.Trim();
-        if (
-            name.IndexOfAny(['+', '-']) is > 0 and var sign
-            && name[..sign].Trim().ToUpperInvariant() is "UTC" or "GMT" or "UT" or "Z"
-        )
-        {
-            name = name[sign..];
-        }
-
-        if (name is ['+' or '-', ..])
-        {
-            var digits = name[1..].Replace(":", "", StringComparison.Ordinal);
-            var size = ParseOffsetDigits(digits);
-            return name[0] == '-' ? -size : size;
-        }
-
-        if (hours.TryGetValue(name, out var known))
-        {
-            return TimeSpan.FromHours(known);
-        }
-
-        return name is [var letter] && char.IsAsciiLetterUpper(letter) ? TimeSpan.Zero : null;
-    }
-
-    private static TimeZoneInfo? FindByIanaName(string zone) =>
-        zone.Contains('/', StringComparison.Ordinal)
-        && TimeZoneInfo.TryFindSystemTimeZoneById(zone.Trim(), out var place)
-            ? place
-            : null;
-
-    /// <summary>Reads "2", "02" or "0230"; null for anything else, and above 14 hours.</summary>
-    private static TimeSpan? ParseOffsetDigits(string digits)
-    {
-        if (digits.Length > 4 || !int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
-        {
-            return null;
-        }
-
-        var size = digits.Length <= 2 ? new TimeSpan(number, 0, 0) : new TimeSpan(number / 100, number % 100, 0);
-        return size <= TimeSpan.FromHours(14) ? size : null;
-    }
+    [GeneratedRegex(
+        @"(?<=:\d\d(\.\d+)?( [AP]M)?) (?:(?<offset>[+-][\d:]+) )?\(?(?<name>[A-Za-z]+)\)?(?<offset>[+-][\d:]+)?(?=$| \d{4}$)"
+    )]
+    private static partial Regex ZonePattern();
 }

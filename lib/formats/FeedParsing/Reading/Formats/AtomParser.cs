@@ -189,10 +189,8 @@ internal static class AtomParser
 
         try
         {
-            return CharacterReferences.RemoveForbiddenCharacters(
-                FeedTextDecoder.Decode(Convert.FromBase64String(text.Text), null, new FlawList()),
-                new FlawList()
-            );
+            var (decoded, isGarbled) = DeclaredCharset.Decode(Convert.FromBase64String(text.Text), contentType: null);
+            return isGarbled ? null : CharacterReferences.RemoveForbiddenCharacters(decoded, new FlawList());
         }
         catch (FormatException)
         {

@@ -17,7 +17,7 @@ internal static class JsonFeedParser
 
     public static ParsedFeed Read(string text, FeedParseContext context)
     {
-        if (ParseOrRepair(text, context) is not { } document)
+        if (ParseOrAddFlaw(text, context) is not { } document)
         {
             return new();
         }
@@ -74,27 +74,18 @@ internal static class JsonFeedParser
         }
     }
 
-    private static JsonDocument? ParseOrRepair(string text, FeedParseContext context)
+    private static JsonDocument? ParseOrAddFlaw(string text, FeedParseContext context)
     {
         try
         {
-            return JsonDocument.Parse(text);
+            return JsonDocument.Parse(text, lenient);
         }
         catch (JsonException)
         {
             context.Flaws.Add(
                 FlawCodes.NotQuiteJson,
-                "The feed is not valid JSON. Its errors were corrected where possible."
+                "The feed is incomplete or is not valid JSON. Ask whoever runs the website to correct it."
             );
-        }
-
-        try
-        {
-            return JsonDocument.Parse(JsonRepair.Repair(text), lenient);
-        }
-        catch (JsonException)
-        {
-            context.Flaws.Add(FlawCodes.NotAFeed, "The document starts like JSON, but is not valid JSON.");
             return null;
         }
     }

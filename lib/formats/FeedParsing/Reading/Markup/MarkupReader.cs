@@ -3,6 +3,11 @@ namespace NetworkBackend.Sources.Reading.Markup;
 /// <summary>
 /// Splits markup into tokens in one pass, whatever its faults. Declarations and processing instructions are skipped.
 /// </summary>
+/// <remarks>
+/// Rejected alternative: A library. XmlReader refuses HTML's entities, a lone "&amp;" and text before the feed, which
+/// real sites send. AngleSharp.Xml has no limit on attributes, takes seconds for 40,000 of them, and turns
+/// "Rus &amp; psyke" into "Rus &amp;psyke".
+/// </remarks>
 /// <param name="text">The markup.</param>
 /// <param name="flaws">Collects faults.</param>
 /// <param name="asHtml">True to skip scripts, styles and similar elements like HTML does.</param>

@@ -189,13 +189,13 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void a_truncated_json_feed_gives_its_complete_items_and_a_flaw()
+    public void a_truncated_json_feed_is_refused_whole()
     {
         var feed = GivenFeeds.Read(
             """{"version":"https://jsonfeed.org/version/1","title":"Nytt","items":[{"id":"1","content_text":"En"},{"id":"2","content_te"""
         );
-        Assert.Equal(["1"], feed.Items.Select(it => it.Id));
-        Assert.Contains(feed.Flaws, it => it.Code == FlawCodes.NotQuiteJson);
+        Assert.Equal(SourceFormat.None, feed.Format);
+        Assert.Equal(FlawCodes.NotQuiteJson, Assert.Single(feed.Flaws).Code);
     }
 
     [Fact]
@@ -276,65 +276,6 @@ public class ReadingAFeed
             "<rss><channel><title>T<item><title>En<link>https://example.org/1</link><item><title>To</title></channel></rss>"
         );
         Assert.Equal(["En", "To"], feed.Items.Select(it => it.Title));
-    }
-
-    [Theory]
-    [
-        InlineData("utf-8", "utf-8", "utf-8"),
-        InlineData("iso-8859-1", "iso-8859-1", null),
-        InlineData("windows-1252", null, "windows-1252"),
-        InlineData("utf-16", null, null)
-    ]
-    [
-        InlineData("utf-16BE", "utf-16", null),
-        InlineData("utf-32", null, null),
-        InlineData("windows-1252", "utf-8", null),
-        InlineData("windows-1252", null, "utf-8"),
-        InlineData("utf-8", "iso-8859-1", null)
-    ]
-    [
-        InlineData("utf-8", "nonsense", "also-nonsense"),
-        InlineData("macintosh", "macintosh", null),
-        InlineData("utf-8", null, null)
-    ]
-    public void the_encoding_is_detected_from_the_bytes_despite_a_wrong_declaration(
-        string real,
-        string? declared,
-        string? header
-    )
-    {
-        Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
-        var text = GivenFeeds
-            .Rss(GivenFeeds.Item("Blåbærsyltetøy", "Ærlig talt – sånn er det"))
-            .Replace(
-                "<?xml version=\"1.0\"?>",
-                declared is null ? "" : $"<?xml version=\"1.0\" encoding=\"{declared}\"?>",
-                StringComparison.Ordinal
-            );
-        if (real == "iso-8859-1" || real == "macintosh")
-        {
-            text = text.Replace('–', '-');
-        }
-
-        var item = GivenFeeds
-            .Read(Encoding.GetEncoding(real).GetBytes(text), header is null ? null : $"text/xml; charset={header}")
-            .Items.Single();
-        Assert.Equal("Blåbærsyltetøy", item.Title);
-        Assert.StartsWith("Ærlig talt", item.SummaryHtml, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void a_feed_with_two_mixed_encodings_is_read_and_flagged()
-    {
-        byte[] bytes =
-        [
-            .. Encoding.UTF8.GetBytes("<rss><channel><item><title>Blåbær</title></item><item><title>Bl"),
-            0xE5,
-            .. Encoding.UTF8.GetBytes("b\u00e6r</title></item></channel></rss>"),
-        ];
-        var feed = GivenFeeds.Read(bytes);
-        Assert.Equal(["Blåbær", "Blåbær"], feed.Items.Select(it => it.Title));
-        Assert.Contains(feed.Flaws, it => it.Code == FlawCodes.MixedEncodings);
     }
 
     [Fact]

@@ -154,6 +154,10 @@ internal static class ImportWords
                 "Filen har et passord eller et gammelt format. Lagre den som .xlsx eller .docx uten passord, og prøv igjen.",
                 "Fila har eit passord eller eit gammalt format. Lagre ho som .xlsx eller .docx utan passord, og prøv igjen.",
                 "The file is password-protected or in an old format. Save it as .xlsx or .docx without a password and try again."],
+            ListFileError.GarbledLetters => words[
+                "Æ, ø og å blir feil i denne filen. Lagre den som .xlsx eller «CSV UTF-8», eller lim inn tabellen.",
+                "Æ, ø og å blir feil i denne fila. Lagre ho som .xlsx eller «CSV UTF-8», eller lim inn tabellen.",
+                "Letters such as æ, ø and å would be garbled. Save the file as .xlsx or ‘CSV UTF-8’, or paste the table."],
             ListFileError.NoTable => words[
                 "Vi fant ingen tabell i filen. Åpne den, kopier tabellen, og lim den inn her.",
                 "Vi fann ingen tabell i fila. Opne ho, kopier tabellen, og lim han inn her.",
