@@ -46,7 +46,7 @@ internal static class ResponseDocumentation
             response.Headers = CreateHeaderReferences(document, ["X-Trace-Id"]);
         }
 
-        operation.Responses["405"] = CreateProblemResponse(document, 405, [GatewayProblems.MethodNotAllowed.Code], []);
+        operation.Responses["405"] = CreateProblemResponse(document, 405, [GatewayProblems.MethodNotAllowed.Code]);
         foreach (var status in new[] { 400, 503 })
         {
             operation.Responses[$"{status}"] = new OpenApiResponseReference(

@@ -101,6 +101,7 @@ public partial class DocumentationFiles
 
         Assert.Empty(
             from page in pages
+            where Path.GetFileName(page.Key) != "releases.md" // Its upgrade steps name options that are gone.
             from Match option in Option().Matches(page.Value)
             where !options.Contains(option.Value) && !scripts.Contains(option.Value, StringComparison.Ordinal)
             select $"{Path.GetFileName(page.Key)}: {option.Value}"

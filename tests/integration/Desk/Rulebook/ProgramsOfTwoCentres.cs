@@ -23,12 +23,15 @@ internal sealed class ProgramsOfTwoCentres(string ownerId, Client owner, string 
 
     public async Task<string> OpenCourse(string title)
     {
-        var sessions = courseDays.Select(day => new
-        {
-            starts = $"{day}T18:00",
-            ends = $"{day}T20:00",
-            title,
-        });
+        var sessions = courseDays.Select(
+            (day, index) =>
+                new
+                {
+                    starts = $"{day}T18:00",
+                    ends = $"{day}T20:00",
+                    title = $"{index + 1}. gang",
+                }
+        );
         var course = ExampleItems.Activity(
             ownerId,
             $"{courseDays[0]}T18:00",
@@ -78,7 +81,7 @@ internal sealed class ProgramsOfTwoCentres(string ownerId, Client owner, string 
         {
             lead = ownerId,
             centres = new[] { partnerId },
-            sections = new[] { new { title, text } },
+            sections = new[] { new { title = "", text } },
         };
         var begun = await owner.Post(path, draft).IsStatus(201);
         var sections = begun.Json.GetProperty("sections").EnumerateArray();

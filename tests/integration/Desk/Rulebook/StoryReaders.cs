@@ -61,7 +61,7 @@ internal sealed partial class StoryReaders(RunningGateway gateway, string stem, 
         Readings.Add(Spaces().Replace(withoutIds, " "));
     }
 
-    [GeneratedRegex(@"\b(upd|act|con|reg)-[a-z0-9-]{10,}|(?<=/pamelding/)\S+|\b[0-9a-f]{64}\b")]
+    [GeneratedRegex(@"\b(upd|act|con)-[a-z0-9-]{10,}|\b[0-9a-f]{40,}\b")]
     private static partial Regex Ids();
 
     [GeneratedRegex(@"\s+")]

@@ -35,8 +35,6 @@ public class TellingOneStoryBothWays(FailingCommands gateway)
                 )
         );
 
-        File.WriteAllLines("/tmp/story-desk.txt", throughDesk); // DEBUG
-        File.WriteAllLines("/tmp/story-api.txt", throughApi); // DEBUG
         Assert.Equal(throughDesk.Count, throughApi.Count);
         Assert.All(throughDesk.Zip(throughApi), pair => Assert.Equal(pair.First, pair.Second));
         var everything = string.Join('\n', throughApi);

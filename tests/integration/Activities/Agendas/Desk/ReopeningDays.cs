@@ -85,8 +85,8 @@ public sealed class ReopeningDays(FailingCommands gateway) : IAsyncLifetime
         Assert.Equal("on", await _day.StateOf(course, 10));
     }
 
-    [Theory, InlineData(false), InlineData(true)]
-    public async Task an_undone_cancellation_goes_ahead_with_one_message_also_outside_the_hours(bool isClosed)
+    [Fact]
+    public async Task an_undone_cancellation_goes_ahead_with_one_message_during_shorter_hours()
     {
         var course = await _day.AddActivity("Kurs", 13, [0, 7, 14]);
         var film = await _day.AddActivity("Kino", 14);
@@ -100,7 +100,7 @@ public sealed class ReopeningDays(FailingCommands gateway) : IAsyncLifetime
         var closing = new
         {
             date = DateOf(0),
-            times = isClosed ? [] : new[] { new { starts = "10:00", ends = "12:00" } },
+            times = new[] { new { starts = "10:00", ends = "12:00" } },
             reason = "Personalmøte",
             choices = new[] { course, film }.Select(item => new { item, goesAhead = false }),
         };

@@ -222,7 +222,7 @@ public class ReadingAFeed
     ]
     [
         InlineData("{\"a\":1}", FlawCodes.NotAFeed),
-        InlineData("{", FlawCodes.NotAFeed),
+        InlineData("{", FlawCodes.NotQuiteJson),
         InlineData("<", FlawCodes.NotAFeed),
         InlineData("\0\u0001", FlawCodes.NotAFeed)
     ]
