@@ -81,7 +81,7 @@ internal sealed class ProgramsOfTwoCentres(string ownerId, Client owner, string 
         {
             lead = ownerId,
             centres = new[] { partnerId },
-            sections = new[] { new { title = "", text } },
+            sections = new[] { new { title = "Svaret vårt", text } },
         };
         var begun = await owner.Post(path, draft).IsStatus(201);
         var sections = begun.Json.GetProperty("sections").EnumerateArray();
