@@ -93,7 +93,7 @@ internal sealed record SubmissionPatch : IMergePatch
     /// <summary>True to erase all earlier channels, receipts, references and outcomes permanently.</summary>
     public bool? EraseEarlier { get; init; }
 
-    /// <summary>True if the file has been sent now. That publishes and announces it.</summary>
+    /// <summary>True if the file has been sent now. That publishes and announces it, and cannot be undone.</summary>
     public bool? Sent { get; init; }
 
     public SubmissionChange ToChange(DateTimeOffset now) =>
@@ -101,6 +101,7 @@ internal sealed record SubmissionPatch : IMergePatch
         {
             ErasesEarlier = EraseEarlier is true,
             SentAt = Sent is true ? now : null,
+            IsStillUnsent = Sent is false,
         };
 }
 

@@ -145,6 +145,10 @@ public sealed partial record SubmissionChange(
     /// <summary>The hash of the file that was sent; null to accept the current one.</summary>
     [Id(3)]
     public FileHash? SentFile { get; init; }
+
+    /// <summary>True if the sender says that the file is not sent. That cannot be undone, so a sent one refuses it.</summary>
+    [Id(4)]
+    public bool IsStillUnsent { get; init; }
 }
 
 /// <summary>The outcome of a request in a response.</summary>

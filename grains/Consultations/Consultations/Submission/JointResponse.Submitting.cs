@@ -153,6 +153,11 @@ internal sealed partial record JointResponse
             return ConsultationRefusals.StaleRevision(revision);
         }
 
+        if (change.IsStillUnsent && !Submission!.Facts.IsUnsent)
+        {
+            return ConsultationRefusals.IsSubmitted;
+        }
+
         var changed = Submission!.Facts.With(storedChange);
         return changed == Submission.Facts ? Decision.AlreadySo : new SubmissionChanged(changed);
     }

@@ -74,6 +74,9 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         await Tests.Waiting.Until(async () => (await gateway.Public.Get(announcement)).Status == 200);
         Assert.Equal(made.Text("sha256"), (await gateway.Public.Get($"{_consultation}/submission")).Text("sha256"));
         Assert.Empty(await TasksOf(_lead, _leadId));
+        await _lead
+            .Patch($"{_consultation}/submission", new { sent = false }, IfMatch.Any)
+            .IsProblem(409, "response.is_submitted");
     }
 
     [Fact]
