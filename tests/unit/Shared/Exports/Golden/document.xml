@@ -554,7 +554,7 @@
         <w:pStyle w:val="AfterTable" />
       </w:pPr>
       <w:r>
-        <w:t xml:space="preserve"></w:t>
+        <w:t xml:space="preserve" />
       </w:r>
     </w:p>
     <w:p>
@@ -1026,7 +1026,7 @@
         <w:pStyle w:val="AfterTable" />
       </w:pPr>
       <w:r>
-        <w:t xml:space="preserve"></w:t>
+        <w:t xml:space="preserve" />
       </w:r>
     </w:p>
     <w:p>
@@ -1394,7 +1394,7 @@
         <w:pStyle w:val="AfterTable" />
       </w:pPr>
       <w:r>
-        <w:t xml:space="preserve"></w:t>
+        <w:t xml:space="preserve" />
       </w:r>
     </w:p>
     <w:sectPr>
