@@ -7,7 +7,6 @@ using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.Restores;
 using NetworkBackend.Web.Desk.UnsavedTexts;
-using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
