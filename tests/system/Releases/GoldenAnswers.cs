@@ -107,6 +107,7 @@ internal static partial class GoldenAnswers
                 if (audience == Operator && address.EndsWith("/registrations", StringComparison.Ordinal))
                 {
                     RemoveErasureDatesOfErased(golden);
+                    RemoveDeadlinesOfOffersByTelephone(golden, release);
                 }
 
                 if (address == "/v1/responses" && Version.Parse(release.Version) < new Version(0, 14, 0))
@@ -166,6 +167,21 @@ internal static partial class GoldenAnswers
         foreach (var row in rows.Where(it => it["name"] is null && it["person"] is null))
         {
             row.Remove("detailsUntil");
+        }
+    }
+
+    /// <summary>Releases before 0.15.0 let an offer expire that a program's participant could only hear of by a call.</summary>
+    private static void RemoveDeadlinesOfOffersByTelephone(JsonNode? answer, Release release)
+    {
+        if (Version.Parse(release.Version) >= new Version(0, 15, 0))
+        {
+            return;
+        }
+
+        var rows = answer?["body"]?["items"]?.AsArray().OfType<JsonObject>() ?? [];
+        foreach (var row in rows.Where(it => (string?)it["state"] == "offered" && it["phone"] is not null))
+        {
+            row.Remove("offerExpires");
         }
     }
 
