@@ -5,7 +5,6 @@ using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Networks;
 using NetworkBackend.Api.Proceedings;
 using NetworkBackend.Consultations;
-using NetworkBackend.Feeds;
 using NetworkBackend.Html;
 using NetworkBackend.Networks;
 using NetworkBackend.Persons;

@@ -7,9 +7,9 @@ namespace NetworkBackend.Html.Converting;
 /// <remarks>A link without tracking keeps its spelling, and so does the text around it.</remarks>
 internal static partial class TypedLinks
 {
-    /// <summary>The parameters in which Outlook and Teams name a reader, also inside another site's redirect.</summary>
+    /// <summary>The parameters in which Outlook, Teams and newsletters name a reader, also inside a redirect.</summary>
     private static readonly SearchValues<string> readerParameters = SearchValues.Create(
-        ["data=", "data%3D", "ovuser=", "ovuser%3D"],
+        ["data=", "data%3D", "ovuser=", "ovuser%3D", "mc_eid=", "mc_eid%3D", "ml_subscriber="],
         StringComparison.OrdinalIgnoreCase
     );
 

@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using NetworkBackend.Api.Http.Documents.Pages;
-using NetworkBackend.Tests.Start;
 using NetworkBackend.Web.Desk.Programs;
 using NetworkBackend.Web.Desk.Words;
 

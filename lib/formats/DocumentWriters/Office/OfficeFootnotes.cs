@@ -43,7 +43,7 @@ internal sealed class OfficeFootnotes
             .. _notes.Select((note, index) => CreateNote(index + 1, inlines.Render(note.Inlines))),
         ]);
         main.StyleDefinitionsPart!.Styles!.Append(CreateTextStyle(), CreateMarkStyle());
-        main.DocumentSettingsPart!.Settings.PrependChild(
+        main.DocumentSettingsPart!.Settings!.PrependChild(
             new FootnoteDocumentWideProperties(
                 new FootnoteSpecialReference { Id = SeparatorId },
                 new FootnoteSpecialReference { Id = ContinuationId }

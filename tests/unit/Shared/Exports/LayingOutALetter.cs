@@ -78,7 +78,7 @@ public class LayingOutALetter
         var letter = AResponse.With(pasted);
 
         using var file = WordprocessingDocument.Open(new MemoryStream(OfficeExport.Render(letter)), isEditable: false);
-        var row = file.MainDocumentPart!.Document.Descendants<TableRow>().First();
+        var row = file.MainDocumentPart!.Document!.Descendants<TableRow>().First();
         Assert.Equal("Hamar5", row.InnerText);
         Assert.Empty(row.Descendants<TableHeader>());
         Assert.All([HtmlExport.Render(letter), HtmlSanitizer.RenderMarkdown(MarkdownExport.Render(letter))], page =>

@@ -89,6 +89,7 @@ public class CleaningTypedLinks
     [Theory]
     [InlineData(Wrapped, "https://kurs.example/a")]
     [InlineData("https://x.sharepoint.com/K?e=1&ovuser=a1%2Ctone%40post.example", "https://x.sharepoint.com/K?e=1")]
+    [InlineData("https://kurs.example/a?mc_eid=4f2a", "https://kurs.example/a")]
     [InlineData("https://x.sharepoint.com/K?e=1&XSDATA=MDV8", "https://x.sharepoint.com/K?e=1")]
     [InlineData(
         "https://l.facebook.com/l.php?u=https%3A%2F%2Fkurs.example%2Fa%3Fdata%3D05%257C02%257Ctone%2540post.example",

@@ -106,7 +106,7 @@ public class PastingTables
     private static TableRow[] RowsInWord(ExportedResponse letter)
     {
         using var file = WordprocessingDocument.Open(new MemoryStream(OfficeExport.Render(letter)), isEditable: false);
-        return [.. file.MainDocumentPart!.Document.Descendants<Table>().First().Elements<TableRow>()];
+        return [.. file.MainDocumentPart!.Document!.Descendants<Table>().First().Elements<TableRow>()];
     }
 
     private static string TextOf(TableCell cell) =>

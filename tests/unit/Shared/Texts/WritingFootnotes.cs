@@ -125,12 +125,12 @@ public class WritingFootnotes
 
         using var file = WordprocessingDocument.Open(new MemoryStream(OfficeExport.Render(letter)), isEditable: false);
         var main = file.MainDocumentPart!;
-        var notes = main.FootnotesPart!.Footnotes.Elements<Footnote>().ToDictionary(it => it.Id!.Value);
+        var notes = main.FootnotesPart!.Footnotes!.Elements<Footnote>().ToDictionary(it => it.Id!.Value);
 
         Assert.Empty(new OpenXmlValidator(FileFormatVersions.Microsoft365).Validate(file).Select(it => it.Description));
         Assert.Equal(
             [" En", " To"],
-            main.Document.Descendants<FootnoteReference>().Select(it => notes[it.Id!].InnerText)
+            main.Document!.Descendants<FootnoteReference>().Select(it => notes[it.Id!].InnerText)
         );
         Assert.All([main.Document.InnerText, HtmlExport.Render(letter), Show(MarkdownExport.Render(letter))], it =>
             Assert.Contains("Nei.^[Tre]", it, StringComparison.Ordinal)

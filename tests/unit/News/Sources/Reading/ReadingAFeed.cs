@@ -1,4 +1,3 @@
-using System.Text;
 using NetworkBackend.Sources.Reading;
 
 namespace NetworkBackend.Tests.Sources.Reading;

@@ -2,7 +2,6 @@ using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Networks;
 using NetworkBackend.Proceedings;
-using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Activities.Copies;
 using NetworkBackend.Web.Desk.Activities.Locations;
 using NetworkBackend.Web.Desk.Activities.Organisers;
