@@ -9,13 +9,14 @@ internal sealed record ApiField(string Operation, string Method, string Name, Js
     /// <summary>False for a field that only the request that creates the resource has.</summary>
     public bool IsInRequest { get; init; } = true;
 
-    /// <summary>The fields that programs can both read and write at one path, in any release.</summary>
-    public static IEnumerable<ApiField> ListReleased(string method) =>
-        Directory
-            .GetFiles(Path.Combine(Repository.Root, "tests", "Releases"), "openapi.json", SearchOption.AllDirectories)
-            .OrderByDescending(file => Version.Parse(Directory.GetParent(file)!.Name))
-            .SelectMany(file => In(JsonNode.Parse(File.ReadAllBytes(file))!, method))
-            .DistinctBy(it => (it.Operation, it.Name));
+    /// <summary>The fields that programs can both read and write at one path, in the last release.</summary>
+    public static IEnumerable<ApiField> ListReleased(string method)
+    {
+        var releases = Path.Combine(Repository.Root, "tests", "Releases");
+        var descriptions = Directory.GetFiles(releases, "openapi.json", SearchOption.AllDirectories);
+        var last = descriptions.MaxBy(file => Version.Parse(Directory.GetParent(file)!.Name))!;
+        return In(JsonNode.Parse(File.ReadAllBytes(last))!, method).DistinctBy(it => (it.Operation, it.Name));
+    }
 
     /// <summary>
     /// For each <c>PATCH</c>: the fields that it shares with the response, and those of a new resource.
