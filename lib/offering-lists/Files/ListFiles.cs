@@ -114,7 +114,7 @@ internal static class ListFiles
             return (null, ListFileError.OtherFormat);
         }
 
-        return TextFiles.IsGarbled(text)
+        return TextFiles.IsGarbled(file, text)
             ? (null, ListFileError.GarbledLetters)
             : (new(text, "", [], HiddenTableParts.None), null);
     }

@@ -42,15 +42,17 @@ internal sealed class FeedFinder(SourceFetcher fetcher, TimeProvider clock) : IS
         var page =
             isWrongFeed && WebPage.PageOfFeed(address) is { } parent ? await Read(parent, deadline.Token) : document;
         var found = page.Feed.Format == SourceFormat.Page ? await FindFromPage(page, deadline.Token) : null;
-        if (found is not null)
+        if (found is { Succeeded: true, Value: var feed })
         {
-            return found with { NeedsConfirmation = found.NeedsConfirmation || document.IsComments };
+            return feed with { NeedsConfirmation = feed.NeedsConfirmation || document.IsComments };
         }
 
-        return deadline.IsCancellationRequested ? SourceRefusals.NoAnswer : RefusalFor(document);
+        var damage = document.Damage ?? found?.Refusal;
+        return damage ?? (deadline.IsCancellationRequested ? SourceRefusals.NoAnswer : RefusalFor(document));
     }
 
-    private async Task<FoundFeed?> FindFromPage(Document document, CancellationToken deadline)
+    /// <summary>Null if the page leads to no feed, and a refusal if it leads only to a damaged one.</summary>
+    private async Task<Outcome<FoundFeed>?> FindFromPage(Document document, CancellationToken deadline)
     {
         var content = document.Content!;
         WebPage page = new(
@@ -59,6 +61,7 @@ internal sealed class FeedFinder(SourceFetcher fetcher, TimeProvider clock) : IS
             WordPressRecord.ApiNamedBy(content),
             Encoding.UTF8.GetString(content.Body.Span)
         );
+        Refusal? damage = null;
         foreach (var address in page.CandidateFeeds().Take(MaxCandidates))
         {
             var candidate = await Read(new Uri(address), deadline);
@@ -68,9 +71,16 @@ internal sealed class FeedFinder(SourceFetcher fetcher, TimeProvider clock) : IS
                     needsConfirmation: !page.IsCategory && !page.IsFrontPageOf(candidate.Feed)
                 );
             }
+
+            damage ??= candidate.Damage;
         }
 
-        return null;
+        if (damage is null)
+        {
+            return null;
+        }
+
+        return damage;
     }
 
     private static Refusal RefusalFor(Document document) =>
@@ -106,6 +116,12 @@ internal sealed class FeedFinder(SourceFetcher fetcher, TimeProvider clock) : IS
         public bool IsComments => IsFeed && CommentFeeds.IsCommentFeed(Feed, Address);
 
         public bool IsNews => IsFeed && !IsComments;
+
+        /// <summary>Why a feed at this address cannot be read; null if it can, or is none.</summary>
+        public Refusal? Damage =>
+            Feed.Flaws.FirstOrDefault(it => it.Code is FlawCodes.WrongEncoding or FlawCodes.NotQuiteJson) is { } flaw
+                ? new(RefusalKind.Invalid, flaw.Code, flaw.Detail)
+                : null;
 
         private bool IsFeed => Feed.Format is not (SourceFormat.None or SourceFormat.Page);
 

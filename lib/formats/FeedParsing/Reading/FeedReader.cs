@@ -14,6 +14,13 @@ internal static class FeedReader
     /// <summary>The maximum number of items. Nearly all feeds begin with the newest.</summary>
     public const int MaxItems = 1_000;
 
+    private static readonly Flaw garbledLetters = new(
+        FlawCodes.WrongEncoding,
+        "The feed's letters would be garbled, because its character set is unknown or not the declared one. "
+            + "Make the website send it as UTF-8, with charset=utf-8.",
+        Count: 1
+    );
+
     /// <param name="content">The decompressed bytes.</param>
     /// <param name="contentType">The <c>Content-Type</c> header, used for the encoding only.</param>
     /// <param name="address">The URL of the feed.</param>
@@ -31,13 +38,11 @@ internal static class FeedReader
         var (text, isGarbled) = DeclaredCharset.Decode(content.Span, contentType);
         var document = Read(text.TrimStart('\uFEFF'), new FeedParseContext(address, now, flaws, language));
 
-        // A page is only searched for links to its feeds.
-        if (isGarbled && document.Format is not (SourceFormat.None or SourceFormat.Page))
+        // No word of a page is published, so its links to feeds count although its letters are garbled.
+        var isFeed = document.Format is not (SourceFormat.None or SourceFormat.Page);
+        if (isGarbled && isFeed)
         {
-            const string Detail =
-                "The feed is not in the character set that it declares, so its letters would be garbled. "
-                + "Make the website send it as UTF-8, with charset=utf-8.";
-            return new() { Flaws = [new(FlawCodes.WrongEncoding, Detail, Count: 1)] };
+            return new() { Flaws = [garbledLetters] };
         }
 
         return document with
@@ -55,7 +60,7 @@ internal static class FeedReader
             return new();
         }
 
-        if (beginning[0] is '{' or '[')
+        if (beginning[0] == '{')
         {
             return JsonFeedParser.Read(text, context);
         }

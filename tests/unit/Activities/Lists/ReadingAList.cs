@@ -54,6 +54,7 @@ public class ReadingAList
     [Theory]
     [InlineData("macintosh", "Åpen dør"), InlineData("macintosh", "Kafé"), InlineData("macintosh", "Tur 10–14")]
     [InlineData("ibm850", "Gåtur"), InlineData("ibm850", "Kafé"), InlineData("ibm850", "Ærlig talt")]
+    [InlineData("macintosh", "Kafe «Huset»"), InlineData("macintosh", "Kari’s tur"), InlineData("macintosh", "Sápmi")]
     [InlineData("utf-16", "Tur")]
     public void a_file_whose_letters_would_be_garbled_is_refused(string name, string title)
     {
@@ -62,6 +63,18 @@ public class ReadingAList
         var (_, error) = ListFiles.Read(encoding.GetBytes($"Navn;Dag\n{title};mandag\n"));
 
         Assert.Equal(ListFileError.GarbledLetters, error);
+    }
+
+    [Theory]
+    [InlineData("windows-1252", "Kafé"), InlineData("windows-1252", "«Kari’s» – ½ dag…")]
+    [InlineData("utf-8", "¿Hablas español?"), InlineData("utf-8", "Ola† › 1¾t"), InlineData("utf-8", "Čoahkkin 🙂")]
+    public void a_last_line_without_a_line_end_keeps_all_its_letters(string name, string title)
+    {
+        var encoding = CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
+
+        var (file, _) = ListFiles.Read(encoding.GetBytes($"Dag;Navn\r\nmandag;{title}"));
+
+        Assert.Equal($"Dag;Navn\nmandag;{title}\n", file?.TableText);
     }
 
     [Theory, InlineData("C3"), InlineData("EFBBBFC3")]

@@ -47,6 +47,7 @@ public sealed class ReadingAnExport : IDisposable
     [Theory, InlineData(false), InlineData(true)]
     public void an_export_whose_letters_would_be_garbled_is_refused_with_advice(bool declaresLatin1)
     {
+        _site.Add("Lang", new string('a', 100_000), "lang");
         _site.Add("Blåbær", "Tekst.", "x");
 
         var refused = Assert.Throws<SiloRefusedException>(() =>

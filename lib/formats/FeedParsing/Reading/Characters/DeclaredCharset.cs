@@ -20,20 +20,17 @@ internal static partial class DeclaredCharset
         var text = reader.ReadToEnd();
         var encoding = reader.CurrentEncoding;
         var hasInvalidBytes = encoding is UTF8Encoding ? !Utf8.IsValid(bytes) : text.Contains('\uFFFD');
-        return (text, hasInvalidBytes || IsUtf8UnderOtherName(bytes, encoding));
+        return (text, hasInvalidBytes || (encoding.IsSingleByte && HasUtf8Letter(bytes)));
     }
 
-    /// <summary>The same for a file that is too large for memory.</summary>
-    /// <exception cref="DecoderFallbackException">Letters would be garbled. The reader throws it too.</exception>
+    /// <summary>Opens a large file, whose reader throws at the first byte that is invalid in its character set.</summary>
+    /// <exception cref="DecoderFallbackException">It has UTF-8 under another name.</exception>
     public static StreamReader OpenStrictReader(Stream file)
     {
-        var beginning = new byte[Math.Min(file.Length, BeginningLength)];
-        file.ReadExactly(beginning);
-        file.Position = 0;
-        var encoding = FindEncoding(beginning, contentType: null);
-        if (IsUtf8UnderOtherName(beginning, encoding))
+        var encoding = FindEncoding(PeekBytes(file, BeginningLength), contentType: null);
+        if (encoding.IsSingleByte && HasUtf8Letter(PeekBytes(file, file.Length)))
         {
-            throw new DecoderFallbackException($"It is UTF-8, but declares {encoding.WebName}.");
+            throw new DecoderFallbackException($"It has UTF-8, but declares {encoding.WebName}.");
         }
 
         var strict = Encoding.GetEncoding(
@@ -52,9 +49,30 @@ internal static partial class DeclaredCharset
         return TextEncoding.Parse(contentType ?? "") ?? TextEncoding.Resolve(declared);
     }
 
-    /// <summary>Every byte is valid in a character set of single bytes, but "å" would become "Ã¥".</summary>
-    private static bool IsUtf8UnderOtherName(ReadOnlySpan<byte> bytes, Encoding encoding) =>
-        encoding.IsSingleByte && Utf8.IsValid(bytes) && !Ascii.IsValid(bytes);
+    /// <summary>
+    /// Finds a Western letter, dash or quotation mark in UTF-8. Its bytes are valid in a character set of single bytes,
+    /// but "å" would become "Ã¥".
+    /// </summary>
+    private static bool HasUtf8Letter(ReadOnlySpan<byte> bytes)
+    {
+        for (var at = 0; at < bytes.Length; at++)
+        {
+            if (bytes[at..] is [0xC3, >= 0x80 and <= 0xBF, ..] or [0xE2, 0x80, ..])
+            {
+                return true;
+            }
+        }
+
+        return Utf8.IsValid(bytes) && !Ascii.IsValid(bytes);
+    }
+
+    private static byte[] PeekBytes(Stream file, long count)
+    {
+        var bytes = new byte[Math.Min(file.Length, count)];
+        file.ReadExactly(bytes);
+        file.Position = 0;
+        return bytes;
+    }
 
     [GeneratedRegex(@"<\?xml[^>]{0,200}?encoding\s*=\s*[""']\s*([A-Za-z0-9._:-]{1,60})", RegexOptions.IgnoreCase)]
     private static partial Regex XmlDeclarationPattern();

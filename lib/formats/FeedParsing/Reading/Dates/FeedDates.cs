@@ -5,7 +5,7 @@ using NetworkBackend.Shared.Calendars;
 namespace NetworkBackend.Sources.Reading.Dates;
 
 /// <summary>
-/// Reads the dates that .NET reads with Norwegian settings, which include RFC 822 and ISO 8601, and seconds since 1970.
+/// Reads ISO 8601, RFC 822, seconds since 1970, and dates in Norwegian, Sámi or English words.
 /// A time without a zone is local time if the language is one of Norway's, and UTC otherwise. Many programs declare
 /// every feed as English, so the configured language of the source counts, too.
 /// </summary>
@@ -17,7 +17,8 @@ internal static partial class FeedDates
     /// <summary>How far a date may be in the future, because clocks and zones can be wrong.</summary>
     private static readonly TimeSpan tolerance = TimeSpan.FromHours(26);
 
-    private static readonly CultureInfo norwegian = CultureInfo.GetCultureInfo("nb-NO");
+    /// <summary>The forms of ISO 8601 that <see cref="DateTime.TryParse(string, out DateTime)"/> does not read.</summary>
+    private static readonly string[] compactForms = ["yyyyMMdd", "yyyyMMdd'T'HHmmssK"];
 
     private const int MaxTextLength = 200;
 
@@ -57,49 +58,45 @@ internal static partial class FeedDates
     /// <summary>Parses a date without checking its plausibility; null if it is not one.</summary>
     public static FeedDate? Parse(string text, string? language)
     {
-        if (text.Length is 9 or 10 && long.TryParse(text, NumberStyles.None, norwegian, out var seconds))
+        if (ParseUnixTime(text) is { } instant)
         {
-            return new(DateTimeOffset.FromUnixTimeSeconds(seconds), IsDateOnly: false);
+            return new(instant, IsDateOnly: false);
         }
 
-        var plain = WeekdayPattern().Replace(text, "");
-        plain = DecorationPattern().Replace(plain, "");
-        plain = ClockWordPattern().Replace(plain, "$1:$2");
-        plain = FeedTimeZones.WithNumericZone(plain);
+        var standard = StandardFormPattern().IsMatch(text) ? ParseStandardForm(text, language) : null;
+        return standard ?? ParseStandardForm(WordedDates.ToStandardForm(text) ?? "", language);
+    }
+
+    private static DateTimeOffset? ParseUnixTime(string text)
+    {
+        var isNumber = long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
+        return text.Length switch
+        {
+            9 or 10 when isNumber => DateTimeOffset.FromUnixTimeSeconds(number),
+            12 or 13 when isNumber => DateTimeOffset.FromUnixTimeMilliseconds(number),
+            _ => null,
+        };
+    }
+
+    private static FeedDate? ParseStandardForm(string text, string? language)
+    {
         const DateTimeStyles Styles = DateTimeStyles.AllowWhiteSpaces | DateTimeStyles.AdjustToUniversal;
-        if (!YearPattern().IsMatch(plain) || !DateTime.TryParse(plain, norwegian, Styles, out var time))
-        {
-            return null;
-        }
-
-        if (time.Year is < 1000 or > 9998)
+        var isRead =
+            DateTime.TryParse(text, CultureInfo.InvariantCulture, Styles, out var parsed)
+            || DateTime.TryParseExact(text, compactForms, CultureInfo.InvariantCulture, Styles, out parsed);
+        if (!isRead || parsed.Year is < 1000 or > 9998)
         {
             return null;
         }
 
         // The digests of imported items contain the date in whole microseconds.
-        time = time.AddTicks(-(time.Ticks % TimeSpan.TicksPerMicrosecond));
+        var time = parsed.AddTicks(-(parsed.Ticks % TimeSpan.TicksPerMicrosecond));
         var isLocal = time.Kind == DateTimeKind.Unspecified && FeedLanguages.IsLanguageOfNorway(language);
         var instant = isLocal ? Oslo.InstantOfLocalTime(time) : new DateTimeOffset(time, TimeSpan.Zero);
-        return new(instant, IsDateOnly: !plain.Contains(':', StringComparison.Ordinal));
+        return new(instant, IsDateOnly: !text.AsSpan().ContainsAny(":T"));
     }
 
-    /// <summary>Sites send wrong weekdays, and ones in Nynorsk, for which .NET would refuse the date.</summary>
-    [GeneratedRegex(
-        @"^(\p{L}+\.?,|\p{L}+dag|(mon|tue|wed|thu|fri|sat|sun|man|tir|ons|tor|fre|lør|søn)\p{L}*\.?)\s+",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex WeekdayPattern();
-
-    /// <summary>Drupal's dash before the time, the "t" of "Sept", and a zone's long name after its offset.</summary>
-    [GeneratedRegex(@" -(?= )|(?<=\bSep)t\b| \(\w+ [\w ]+\)$|\[[\w/]+\]$")]
-    private static partial Regex DecorationPattern();
-
-    /// <summary>"kl. 12.44", as Norwegians write a time.</summary>
-    [GeneratedRegex(@"\b(?:kl(?:okka|okken)?\.?|at)\s*(\d\d?)[.:](\d\d)", RegexOptions.IgnoreCase)]
-    private static partial Regex ClockWordPattern();
-
-    /// <summary>.NET would give a date without a year the current one.</summary>
-    [GeneratedRegex(@"(?<![+\d-])\d{4}|^\d\d?[ ./-]+\w+[ ./-]+\d\d(?![:\d])|-\d{4} ")]
-    private static partial Regex YearPattern();
+    /// <summary>ISO 8601 and RFC 822 with a time. .NET would also guess a missing year, and read "3.11" as March.</summary>
+    [GeneratedRegex(@"^(\d{4}-\d\d|\d{8}|[A-Z][a-z]{2}, \d\d? [A-Z][a-z]{2} \d{4} \d\d:)")]
+    private static partial Regex StandardFormPattern();
 }

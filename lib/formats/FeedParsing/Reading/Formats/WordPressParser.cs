@@ -34,6 +34,9 @@ internal sealed record WordPressPost(long Id, string FeedId, DateTimeOffset? Mod
     /// <summary>True if the API's text had raw shortcodes, so that <see cref="Item"/> has another text.</summary>
     public bool HasReplacedText { get; init; }
 
+    /// <summary>True if the website's own summary can have hidden words, so that <see cref="Item"/> has another.</summary>
+    public bool HasReplacedSummary { get; init; }
+
     /// <summary>Without the URL's query, which can be a signature that is new in each response.</summary>
     private string FeaturedStamp =>
         Featured is null

@@ -60,6 +60,21 @@ public sealed class FindingAFeed(RunningGateway gateway) : NewsFromWordPress(gat
         Assert.Empty(await ReadTaskTypes());
     }
 
+    [Theory, InlineData("/gammel/"), InlineData("/gammel.rss")]
+    public async Task a_feed_whose_letters_would_be_garbled_is_refused_with_that_reason(string pasted)
+    {
+        var feed = Encoding.Latin1.GetBytes(GivenFeeds.Rss(GivenFeeds.Item("Blåtur", "Vi går.")));
+        Elsewhere.SetAnswer("/gammel.rss", "200 OK\nContent-Type: text/xml; charset=utf-8", feed);
+        const string Page =
+            "<html><head><link rel='alternate' type='application/rss+xml' href='/gammel.rss'></head></html>";
+        Elsewhere.SetAnswer("/gammel/", "200 OK\nContent-Type: text/html", Encoding.UTF8.GetBytes(Page));
+
+        using var staff = await Add(pasted);
+
+        staff.Shows("sende nyhetene som UTF-8");
+        Assert.Empty(await ReadSourcePaths());
+    }
+
     [Fact]
     public async Task a_confirmation_does_not_count_for_another_feed()
     {

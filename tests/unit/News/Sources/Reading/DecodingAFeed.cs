@@ -35,6 +35,22 @@ public class DecodingAFeed
     }
 
     [Fact]
+    public void a_stray_byte_does_not_hide_utf8_under_another_name()
+    {
+        var feed = Read([.. Encode("utf-8", "iso-8859-1"), 0xE5], header: null);
+
+        Assert.Equal(FlawCodes.WrongEncoding, Assert.Single(feed.Flaws).Code);
+    }
+
+    [Fact]
+    public void a_log_line_in_brackets_before_the_feed_is_skipped()
+    {
+        var feed = Read([.. "[08-Jan-2027] PHP Warning\n"u8, .. Encode("utf-8", declared: null)], header: null);
+
+        Assert.Equal(Title, feed.Items.Single().Title);
+    }
+
+    [Fact]
     public void a_page_in_an_undeclared_character_set_still_leads_to_its_feed()
     {
         const string Page =

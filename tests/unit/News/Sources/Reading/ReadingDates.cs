@@ -38,6 +38,16 @@ public class ReadingDates
     [InlineData("Tuesday, November 3, 2026 - 09:05", "2026-11-03T08:05:00Z")]
     [InlineData("Tue, 03 Sept 2026 09:05:00 GMT", "2026-09-03T09:05:00Z")]
     [InlineData("Tue Nov 03 2026 09:05:00 GMT+0100 (Central European Standard Time)", "2026-11-03T08:05:00Z")]
+    [InlineData("20231129T124400Z", "2023-11-29T12:44:00Z")]
+    [InlineData("1701261840000", "2023-11-29T12:44:00Z")]
+    [InlineData("3. miessemánu 2025 10:00", "2025-05-03T08:00:00Z")]
+    [InlineData("Thu, 01 Jan 2004 19:48:21 Europe/Oslo", "2004-01-01T18:48:21Z")]
+    [InlineData("Tue Nov 03 09:05:00 CET 2026", "2026-11-03T08:05:00Z")]
+    [InlineData("Tue, 03 Nov 2026 09:05:00 \n EST", "2026-11-03T14:05:00Z")]
+    [InlineData("Publisert tirsdag den 3. sept. 2026 – 09:05", "2026-09-03T07:05:00Z")]
+    [InlineData("November 3rd, 2026", "2026-11-02T23:00:00Z")]
+    [InlineData("03-Nov-2026", "2026-11-02T23:00:00Z")]
+    [InlineData("3.11.26", "2026-11-02T23:00:00Z")]
     [InlineData("10:00 May 3, 2025", "2025-05-03T08:00:00Z")]
     [InlineData("3 May 2025 at 1:44 p.m. GMT", "2025-05-03T13:44:00Z")]
     [InlineData("2026-10-25T02:30:00", "2026-10-25T00:30:00Z")]
@@ -70,7 +80,7 @@ public class ReadingDates
     [
         InlineData("i går", FlawCodes.DateUnreadable),
         InlineData("3. november", FlawCodes.DateUnreadable),
-        InlineData("29 Nov 2023 10:00:00 XYZ", FlawCodes.DateUnreadable),
+        InlineData("26-11-03", FlawCodes.DateUnreadable),
         InlineData("32 Nov 2023 10:00:00 GMT", FlawCodes.DateUnreadable),
         InlineData("2023-13-01", FlawCodes.DateUnreadable),
         InlineData("29 Nov 2023 25:00 GMT", FlawCodes.DateUnreadable)
