@@ -66,8 +66,8 @@ internal sealed record PollRecord
     /// <summary>True if the feed had no items at all.</summary>
     public bool IsEmpty { get; init; }
 
-    /// <summary>True if the poll could not download some picture, and a later one may.</summary>
-    public bool HasWaitingPictures { get; init; }
+    /// <summary>The polls in a row that waited for a picture, and downloaded no other.</summary>
+    public int PollsWithoutPictures { get; init; }
 
     /// <summary>Null unless its website is WordPress.</summary>
     public WordPressRecord? WordPress { get; init; }

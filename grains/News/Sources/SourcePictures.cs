@@ -13,6 +13,9 @@ namespace NetworkBackend.Sources;
 /// </summary>
 internal sealed class SourcePictures(PictureCopier copier) : ISingleton
 {
+    /// <summary>An hour of polls. After so many without any new picture, the usual interval is soon enough.</summary>
+    public const int MaxQuickPolls = 12;
+
     /// <summary>The time limit for all pictures of a poll. News without a picture is better than late news.</summary>
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(20);
 
@@ -21,7 +24,7 @@ internal sealed class SourcePictures(PictureCopier copier) : ISingleton
     {
         if (poll.NewOrChangedItems.IsEmpty)
         {
-            return poll with { NextPollRecord = poll.NextPollRecord with { HasWaitingPictures = false } };
+            return poll with { NextPollRecord = poll.NextPollRecord with { PollsWithoutPictures = 0 } };
         }
 
         using CancellationTokenSource deadline = new(timeout);
@@ -35,12 +38,13 @@ internal sealed class SourcePictures(PictureCopier copier) : ISingleton
         var isInterrupted = results.Any(it => it.IsInterrupted);
         var nextRecord = results.Aggregate(poll.NextPollRecord, (record, it) => it.AddTo(record));
 
-        // After a second attempt without any progress, the usual interval is soon enough.
-        var isStuck = poll.NextPollRecord.HasWaitingPictures && !results.Any(it => it.HasNewCopies);
+        var hasProgress = !isInterrupted || results.Any(it => it.HasNewCopies);
+        var pollsWithoutPictures = hasProgress ? 0 : poll.NextPollRecord.PollsWithoutPictures + 1;
+        var isStuck = pollsWithoutPictures >= MaxQuickPolls;
         return poll with
         {
             NewOrChangedItems = [.. results.Select(it => it.Item)],
-            NextPollRecord = nextRecord with { HasWaitingPictures = isInterrupted },
+            NextPollRecord = nextRecord with { PollsWithoutPictures = pollsWithoutPictures },
             IsUnfinished = poll.IsUnfinished || (isInterrupted && !isStuck),
         };
     }

@@ -17,6 +17,10 @@ internal sealed partial class WordSet
     /// <summary>True if the passages share at least half of their words.</summary>
     public bool Resembles(WordSet other) => PercentSharedWith(other) >= 50;
 
+    /// <summary>True if it has three quarters of the words of another passage, which has more than three.</summary>
+    public bool HasMostOf(WordSet other) =>
+        other._words.Count > 3 && 4 * other._words.Count(_words.Contains) >= 3 * other._words.Count;
+
     public int PercentSharedWith(WordSet other)
     {
         var (fewer, more) = _words.Count < other._words.Count ? (_words, other._words) : (other._words, _words);

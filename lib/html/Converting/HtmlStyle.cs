@@ -27,7 +27,8 @@ internal static class HtmlStyle
 
     /// <summary>True for the button that opens a panel of an accordion. Its words are that panel's heading.</summary>
     public static bool IsHeadingButton(IElement element) =>
-        element.LocalName == "button" && element.ParentElement?.Matches(Headings) == true;
+        element.LocalName == "button"
+        && (element.ParentElement?.Matches(Headings) == true || element.FirstElementChild?.Matches(Headings) == true);
 
     /// <summary>True for struck-out text, which is no longer valid.</summary>
     public static bool IsStruckOut(IElement element) =>

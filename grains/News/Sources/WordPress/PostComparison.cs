@@ -79,8 +79,9 @@ internal sealed record PostComparison(
     {
         var mayHaveTextOfApi = Known.Photos is not null || Known.IsSummary;
         var taken = TakesWholePost ? original.Item : original.Item with { ContentHtml = null };
-        return !Known.IsScreened
-            && ((original.HasReplacedText && mayHaveTextOfApi) || VisiblePost.HasHiddenParts(taken));
+        var mayHaveRawCodes = original.HasReplacedText && mayHaveTextOfApi;
+        var mayHaveHiddenWords = VisiblePost.HasHiddenParts(taken) || (original.HasReplacedSummary && IsSummary);
+        return !Known.IsScreened && (mayHaveRawCodes || mayHaveHiddenWords);
     }
 
     private PostChange ChooseChange(WordPressPost? original)
@@ -154,7 +155,7 @@ internal sealed record PostComparison(
     {
         var withoutPhotos = record with { Photos = null, FeaturedDigest = null };
         var hadPhotos = record.Photos is not null;
-        if (_incoming is not null)
+        if (_incoming is not null && !original.HasReplacedSummary)
         {
             return new(withoutPhotos, hadPhotos ? _incoming with { Photos = [] } : _incoming);
         }
@@ -165,7 +166,7 @@ internal sealed record PostComparison(
         }
 
         var item = ItemOf(summary);
-        if (!HasChanged && !hadPhotos)
+        if (!hadPhotos && (!HasChanged || original.HasReplacedSummary))
         {
             // A correction keeps the picture that the feed gave it.
             return new(withoutPhotos, item);

@@ -71,20 +71,33 @@ internal sealed class WordPressFollower(WordPressApi api, ImportedPosts imported
         CancellationToken deadline
     )
     {
-        List<WordPressPost> posts = [.. stored.Where(it => !RenderedPosts.IsTextInDoubt(it))];
-        foreach (var post in stored.Where(RenderedPosts.IsTextInDoubt))
+        List<WordPressPost> posts = [];
+        foreach (var post in stored)
         {
-            if (poll.FeedItems.FirstOrDefault(it => it.Id == post.FeedId) is { } inFeed)
+            if (await ChooseText(post) is { } chosen)
             {
-                posts.Add(RenderedPosts.TakeTextFromFeed(post, inFeed));
-            }
-            else if (await api.ReadFeedOfPost(poll.NextPollRecord.WordPress!.Api, post.Id, now, deadline) is { } feed)
-            {
-                posts.Add(RenderedPosts.TakeTextFromFeed(post, feed.Items.FirstOrDefault(it => it.Id == post.FeedId)));
+                posts.Add(RenderedPosts.WithVisibleSummary(chosen, stored: post));
             }
         }
 
         return posts;
+
+        async Task<WordPressPost?> ChooseText(WordPressPost post)
+        {
+            if (poll.FeedItems.FirstOrDefault(it => it.Id == post.FeedId) is { } inFeed)
+            {
+                return RenderedPosts.TakeTextFromFeed(post, inFeed);
+            }
+
+            if (!RenderedPosts.IsTextInDoubt(post))
+            {
+                return post;
+            }
+
+            var feed = await api.ReadFeedOfPost(poll.NextPollRecord.WordPress!.Api, post.Id, now, deadline);
+            var inOwnFeed = feed?.Items.FirstOrDefault(it => it.Id == post.FeedId);
+            return feed is null ? null : RenderedPosts.TakeTextFromFeed(post, inOwnFeed);
+        }
     }
 
     /// <summary>Null also if the list has none of the feed's items: then it is filtered, or is about others.</summary>

@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace NetworkBackend.Shared.Texts.Reviewing;
 
 /// <summary>Compares two sentences by their words. Punctuation and the marks of Markdown count as words.</summary>
-internal static class SentenceComparison
+internal static partial class SentenceComparison
 {
     /// <summary>True if they share half of their words, or of their letters, as a word and its misspelling do.</summary>
     public static bool AreAlike(string one, string other)
@@ -23,6 +25,10 @@ internal static class SentenceComparison
         return [.. surplus.Select(it => it.Key)];
     }
 
+    /// <summary>Each two capitalised words in a row. A name matters in whatever sentence it returns.</summary>
+    public static IEnumerable<string> FindNames(string text) =>
+        NamePattern().Matches(text).Select(it => $"{it.Value} {it.Groups["next"].Value}");
+
     public static int CountChangedWords(string before, string after)
     {
         var (old, written) = Tokens.Tokenise(before, after);
@@ -37,4 +43,7 @@ internal static class SentenceComparison
         var tokens = starts.Zip(starts.Skip(1), (start, end) => sentence[start..end]);
         return tokens.Where(it => !string.IsNullOrWhiteSpace(it));
     }
+
+    [GeneratedRegex(@"\b\p{Lu}\p{Ll}+(?= (?<next>\p{Lu}\p{Ll}+))")]
+    private static partial Regex NamePattern();
 }

@@ -13,6 +13,7 @@ namespace NetworkBackend.Shared.Texts.Reviewing;
 internal sealed class WordingHistory
 {
     private readonly Dictionary<string, WordSet> _removed;
+    private readonly HashSet<string> _removedNames;
     private readonly HashSet<string> _addedLater = [];
     private readonly HashSet<(string MarkerStyle, string Sentence)> _earlierOpenings = [];
     private readonly List<BlockText> _versions;
@@ -37,6 +38,8 @@ internal sealed class WordingHistory
         known.ExceptWith(present);
         known.ExceptWith(later.TakeLast(1).Select(BlockText.Of).SelectMany(SentencesOf));
         _removed = known.ToDictionary(it => it, WordSet.Of);
+        var standingNames = later.TakeLast(1).Append(edited.Text).SelectMany(FindNames);
+        _removedNames = [.. known.SelectMany(FindNames).Except(standingNames)];
     }
 
     /// <summary>The sentences that took the place of another when they were written.</summary>
@@ -52,9 +55,10 @@ internal sealed class WordingHistory
         }
 
         var words = WordSet.Of(written);
-        var similar = _removed.Where(it => words.Resembles(it.Value)).Select(it => it.Key);
+        var similar = _removed.Where(it => words.Resembles(it.Value) || words.HasMostOf(it.Value)).Select(it => it.Key);
         var buildsOnRemoved = similar.Any(it => IsCloser(it) || RestoresWordsOf(it, written, replaced));
-        return buildsOnRemoved ? ChangeDoubt.BuildsOnEarlierWording : ChangeDoubt.None;
+        var restoresName = FindNames(written).Any(_removedNames.Contains);
+        return buildsOnRemoved || restoresName ? ChangeDoubt.BuildsOnEarlierWording : ChangeDoubt.None;
 
         bool IsCloser(string removed) => CountChangedWords(removed, written) < CountChangedWords(replaced, written);
     }
@@ -73,8 +77,10 @@ internal sealed class WordingHistory
         var earlier = FindEarlierWordings(present);
         var lost = FindWordsBeyond(present, written);
         var losesNewerWords = earlier.Exists(it => lost.Overlaps(FindWordsBeyond(present, it)));
-        var isEditOfEarlierWording = !earlier.Contains("") && CheckWritten(written, present) != ChangeDoubt.None;
-        return losesNewerWords && !isEditOfEarlierWording;
+
+        // In a copy that lacked the sentence, a longer one is another point: "til unge" and "til unge pårørende".
+        var wasAbsent = earlier.Contains("");
+        return wasAbsent || (losesNewerWords && CheckWritten(written, present) == ChangeDoubt.None);
     }
 
     /// <summary>True if no version has had any sentence of a passage.</summary>

@@ -186,7 +186,8 @@ internal static partial class FeedItemTitles
     )]
     private static partial Regex UntitledPattern();
 
-    [GeneratedRegex(@"[.!?…]+[""»”)]*(?=\s+[^\s\p{Ll}]|\s*$)", RegexOptions.CultureInvariant)]
+    /// <summary>A full stop before a number follows an abbreviation, as in "kr. 50" and "Kongens gt. 5".</summary>
+    [GeneratedRegex(@"(?!\.\s+\d)[.!?…]+[""»”)]*(?=\s+[^\s\p{Ll}]|\s*$)", RegexOptions.CultureInvariant)]
     private static partial Regex SentenceEndPattern();
 
     [GeneratedRegex(

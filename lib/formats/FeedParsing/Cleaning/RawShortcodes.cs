@@ -13,6 +13,11 @@ internal static partial class RawShortcodes
     public static ImmutableHashSet<string> NamesIn(string? html) =>
         [.. CodePattern().Matches(html ?? "").Select(it => it.Groups["name"].Value)];
 
+    /// <summary>True if a word in brackets is missing in the rendered HTML. False if there is none to compare with.</summary>
+    public static bool HasCodeThatIsMissingIn(string? html, string? rendered) =>
+        rendered is not null
+        && OpeningPattern().Matches(html ?? "").Any(it => !rendered.Contains(it.Value, StringComparison.Ordinal));
+
     /// <summary>The HTML before the first of them.</summary>
     public static string? CutAtFirst(string? html)
     {

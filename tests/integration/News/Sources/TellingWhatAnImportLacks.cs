@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using NetworkBackend.Sources;
 using NetworkBackend.Tests.Sources.WordPress;
 
 namespace NetworkBackend.Tests.Sources;
@@ -70,9 +71,6 @@ public sealed class TellingWhatAnImportLacks(RunningGateway gateway) : NewsFromW
         Elsewhere.SetAnswer("/en.png", "503 Service Unavailable").SetAnswer("/to.png", "503 Service Unavailable");
         var source = await RegisterSource(feed: null);
         await PollSource(source);
-
-        // The scheduled first poll may have come before that one.
-        await ChangePollRecord(source, it => it with { HasWaitingPictures = false });
         Assert.True(IsPolledSoon(await PollSource(source)));
         await AssertPointsToMorePictures("Tur", true);
 
@@ -81,6 +79,7 @@ public sealed class TellingWhatAnImportLacks(RunningGateway gateway) : NewsFromW
         Assert.Single(PicturesOf(await ReadUpdate("Tur")));
         await AssertPointsToMorePictures("Tur", false);
 
+        await ChangePollRecord(source, it => it with { PollsWithoutPictures = SourcePictures.MaxQuickPolls });
         Assert.False(IsPolledSoon(await PollSource(source)));
     }
 

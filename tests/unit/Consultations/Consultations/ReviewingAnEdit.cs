@@ -115,6 +115,8 @@ public class ReviewingAnEdit
 
     [Theory]
     [InlineData("- Buss", "\n- Egne tilbud til pårørende", "\n- Egne tilbud til unge")]
+    [InlineData("- Buss", "\n- Egne tilbud til unge", "\n- Egne tilbud til unge pårørende")]
+    [InlineData(Raffle, " Vi støtter forslaget.", " Vi støtter ikke forslaget om egenandel.")]
     [InlineData("- Buss", "\n- Mer penger til pårørendearbeid", "\n- Mer penger til kurs og opplæring")]
     [InlineData("- Buss", "\n- Egne tilbud til eldre. De står alene.", "\n- Egne tilbud til unge.")]
     [InlineData("- Buss", "\n- Egne tilbud til eldre", "\n- Egne tilbud til unge\n- Egne tilbud til menn")]
@@ -149,6 +151,23 @@ public class ReviewingAnEdit
         var review = Review(versions, pasted, changes[true], keepingBoth: changes[false]);
 
         Assert.Equal(Text(expected), review.Result);
+    }
+
+    [Theory]
+    [InlineData(
+        "Kommunen bør betale husleie.",
+        "Kommunen bør betale husleie, strøm, renhold og forsikring for alle sentrene som ligger der."
+    )]
+    [InlineData(
+        "Tordis Hansen på Hamar fikk hjelp.",
+        "Etter uhellet i fjor vinter ble Tordis Hansen fulgt tett opp av oss."
+    )]
+    public void removed_words_do_not_return_in_a_longer_sentence_without_a_tick(string removed, string written)
+    {
+        var review = Review([$"{Raffle} {removed}", Raffle], $"{Raffle} {written}");
+
+        Assert.True(review.MustBeShown);
+        Assert.Equal(ChangeDoubt.BuildsOnEarlierWording, Assert.Single(review.Changes).Doubt);
     }
 
     [Fact]

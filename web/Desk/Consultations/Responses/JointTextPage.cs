@@ -190,7 +190,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         var centre = request
             .Context.Site.Centres.FirstOrDefault(one => one.Id == request.Organisation)
             ?.Profile.Contact;
-        if (kept is { Name: not null })
+        if (kept is not null)
         {
             return new(kept.Name, kept.Telephone ?? centre?.Telephone, kept.Email ?? centre?.Email);
         }

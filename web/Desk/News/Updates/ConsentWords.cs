@@ -48,6 +48,10 @@ internal static class ConsentWords
         public string ChangedSinceYourNo => words[
             "Dette er endret siden dere sa nei", "Dette er endra sidan de sa nei", "Changes since you declined"];
         public string SendCommentToOwner => words["Send meldingen", "Send meldinga", "Send comment"];
+        public string ContinueEarlierComment => words[
+            "Det dere skrev før, står i feltet. Skriv videre under det.",
+            "Det de skreiv før, står i feltet. Skriv vidare under det.",
+            "The box has what you wrote before. Continue below it."];
         public string CommentReplacesEarlier => words[
             "En ny melding erstatter den dere skrev før.",
             "Ei ny melding erstattar den de skreiv før.",

@@ -19,6 +19,9 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
     /// <summary>The query parameter of an item's page after an answer to an older text.</summary>
     public const string Overtaken = "nytt-innhold";
 
+    /// <summary>The hidden field with the comment that the box had at first.</summary>
+    public const string ShownComment = "vist-ord";
+
     /// <summary>The query parameter of an item's page after a question was taken back.</summary>
     public const string TakenBack = "tatt-tilbake";
 
@@ -107,6 +110,14 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         }
     }
 
+    /// <summary>An earlier comment that was left in the box is no reason for leaving.</summary>
+    private static string? ReadComment(DeskRequest request, ConsentAnswer answer)
+    {
+        var comment = request.ReadTextOrNull("ord", InvitationAnswerLimits.Comment);
+        var isUntouched = comment == request.ReadTextOrNull(ShownComment, InvitationAnswerLimits.Comment);
+        return isUntouched && answer != ConsentAnswer.Comment ? null : comment;
+    }
+
     private async Task<DeskResponse> AnswerInvitation(
         DeskRequest request,
         UpdateId id,
@@ -125,12 +136,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
             .Update(id)
             .AnswerInvitation(
                 request.CreateCommand(),
-                new(
-                    request.Organisation,
-                    answer,
-                    request.ReadTextOrNull("ord", InvitationAnswerLimits.Comment),
-                    request.ReadNumber("versjon")
-                ),
+                new(request.Organisation, answer, ReadComment(request, answer), request.ReadNumber("versjon")),
                 cancellation
             );
         if (!outcome.Succeeded)

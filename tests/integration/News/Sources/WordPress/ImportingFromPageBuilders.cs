@@ -34,6 +34,20 @@ public sealed class ImportingFromPageBuilders(RunningGateway gateway) : NewsFrom
         Assert.Equal([""], await ReadCaptions("Kafé"));
     }
 
+    [Theory, InlineData(""), InlineData("[skjema id='3']")]
+    public async Task a_summary_has_no_word_of_a_hidden_section(string code)
+    {
+        Site.GivesSummaries = true;
+        var post = Site.Publish("Kafé", $"{Shown}<div class='elementor-hidden-desktop'>{Secret}</div>");
+        post.Shortcodes = post.Content + code;
+
+        await Import();
+
+        var body = Body(await ReadUpdate("Kafé"));
+        Assert.StartsWith("Vi åpner.", body, StringComparison.Ordinal);
+        Assert.DoesNotContain("Tordis", body, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task an_upgrade_corrects_older_posts_once_and_revises_no_other()
     {

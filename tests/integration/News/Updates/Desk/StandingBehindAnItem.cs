@@ -194,6 +194,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
 
         joint.Asked.Shows("Meldingen er sendt");
         joint.Asked.Shows("Dette er endret siden dere sa ja");
+        Assert.Equal(words, joint.Asked.Page.QuerySelector("[name=ord]")!.TextContent.Trim());
         Assert.Equal([joint.Owner, joint.Other], await joint.Names());
         await joint.Writer.Open($"/desk/{joint.Owner}");
         joint.Writer.Shows(words);

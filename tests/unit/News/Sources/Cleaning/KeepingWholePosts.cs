@@ -18,6 +18,7 @@ public class KeepingWholePosts
 
     [Theory]
     [InlineData("Torsdag 14", "Torsdag 14. januar er vi stengt. Vi ses!", "Torsdag 14. januar er vi stengt.")]
+    [InlineData("Pris kr", "Pris kr. 50 per person. Vi ses!", "Pris kr. 50 per person.")]
     [InlineData("Vi åpner kl", "Vi åpner kl. 12 i dag.", "Vi åpner kl. 12 i dag.")]
     [InlineData("Hei! Kom 3", "Hei! Kom 3. mai<br>Velkommen", "Hei! Kom 3. mai")]
     [InlineData("Hei Kom 3", "Hei<br>Kom 3. mai. Vi ses.", "Hei Kom 3. mai.")]

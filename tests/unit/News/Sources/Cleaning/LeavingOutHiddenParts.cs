@@ -76,6 +76,7 @@ public class LeavingOutHiddenParts
     [Theory]
     [InlineData(Rows, "<p>Vi åpner.</p>", "Vi åpner.")]
     [InlineData(Rows, Rows, "…")]
+    [InlineData("<p>Hei.</p>[kontaktskjema]", "<p>Hei.</p>", "Hei.")]
     [InlineData("<p>Hei.</p>[medlem]Tordis[/medlem]", null, "Hei.\n\n…")]
     [InlineData("[medlem]Tordis[/medlem][borte id=1]", "[borte id=1]", @"\[borte id=1\]")]
     [InlineData("Hei [borte id=1]", "Hei [borte id=1] Les oss!", @"Hei \[borte id=1\]")]
