@@ -27,7 +27,7 @@ internal static class ActivityApiRules
 
             - New times or a new format need a `reason` if participants are notified. The `reason` that you read and send
               back does not count. A `reason` without new times, days, format or place is refused.
-            - `starts` alone moves an activity with its end and programme. On a course, it changes only the first day's start.
+            - `starts` alone moves an activity with its end and programme. On a course, it changes only the first day's hour, and another date needs the `programme`.
             - With `starts` and `ends`, an omitted programme stays if it still fits. Otherwise it moves with the start.
             - If you send only the `programme` of a course, its start and end follow.
             - To cancel, postpone or resume an activity, use `POST …/shape`.

@@ -219,6 +219,7 @@ internal sealed record RegistrationListRequest
 /// </summary>
 [FixedField("state", "use POST …/cancel, …/accept or …/attend")]
 [FixedField("mode", "use POST …/choose")]
+[FixedField("days", "use POST …/attend")]
 [FixedField("organisation", "use POST …/cancel, and register the person again")]
 [FixedField("shareOf", "use POST …/cancel, and register the person again")]
 [FixedField("person", "use POST …/cancel, and register the person again")]

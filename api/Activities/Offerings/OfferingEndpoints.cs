@@ -115,8 +115,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         var body = write.Body;
         if (body is { Audience: not Audience.Members, ShownIn: null, Networks: { IsEmpty: false } networks })
         {
-            // Earlier releases ignored the field here, so a network that the centre is not in must not fail the
-            // request.
+            // By the reference, `networks` is the default of `shownIn` as far as the centre may use them.
             var permitted = await grains.NetworkQueries.OpenTo(body.Owner, cancellation);
             body = body with { ShownIn = [.. networks.Intersect(permitted)] };
         }

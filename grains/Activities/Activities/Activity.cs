@@ -446,9 +446,9 @@ internal sealed partial record Activity
             ActivityReported reported => WithNextRevision(reported.At) with
             {
                 Phase = ActivityPhase.Reported,
-                ReportReviewer = null,
+                ReportReviewers = [],
             },
-            ReportReviewRequested requested => this with { ReportReviewer = requested.Reviewer },
+            ReportReviewRequested requested => this with { ReportReviewers = ReportReviewers.Add(requested.Reviewer) },
             ActivityReshaped reshaped => (
                 WithOrganisersNotified(reshaped).WithNextRevision(reshaped.At) with
                 {

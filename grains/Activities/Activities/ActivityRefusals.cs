@@ -68,6 +68,9 @@ internal static class ActivityRefusals
         RefusalKind.Invalid, "seats.rules",
         "Groups can have 1 to 100 people, and can be skipped 0 to 100 times. An offer lasts 0 to 720 hours. Choosing a mode takes 1 to 60 days. Names are "
         + "kept for 0 to 730 days.");
+    public static Refusal DatesFollowProgramme { get; } = new(
+        RefusalKind.Invalid, "activity.dates_follow_programme",
+        "A course meets on the days of its `programme`. Send that with the new day, or move the whole course with `POST …/shape`.");
     public static Refusal TimeIsAShape { get; } = new(
         RefusalKind.Conflict, "activity.time_is_public",
         "The date is public. Send the new `starts` and `ends` with `PATCH`, or postpone the activity with `POST …/shape`.");

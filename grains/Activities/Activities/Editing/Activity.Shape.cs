@@ -288,6 +288,15 @@ internal sealed partial record Activity
             return refusal;
         }
 
+        var takenBack = halts ? [] : TakeBackAttendanceOfMovedDay(by, times!, now);
+        if (!takenBack.IsEmpty)
+        {
+            Decision<ActivityEvent> unticked = takenBack;
+            return unticked.Then(events =>
+                With(events).DecideReshapeEvents(by, change, schedule, reasonHash, hasOtherPlace, now, newSharesUntil)
+            );
+        }
+
         var isRescheduled = !schedule.Value!.Equals(Facts);
         var moved = isRescheduled && Schedule.IsWhollyMovedBy(change, now);
         ActivityReshaped reshaped = new(

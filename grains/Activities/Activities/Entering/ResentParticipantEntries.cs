@@ -268,7 +268,7 @@ internal sealed class ResentParticipantEntries(
         if (refusal is null && before.Party != after.Party)
         {
             refusal = await RecordStep("party", it =>
-                it.ResizeParty(registration.Id, sentRegistration.Party, activity.Now)
+                it.ResizePartyFor(command.By, registration.Id, sentRegistration.Party, activity.Now)
             );
         }
 

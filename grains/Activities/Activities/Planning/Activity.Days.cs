@@ -1,6 +1,7 @@
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
+using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Activities;
 
@@ -124,6 +125,25 @@ internal sealed partial record Activity
             where day.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours
             where AttendanceOn(day.Day, now) > 0
             select new ClosingOverruled(new(centre.Id, day.Day), GoesOn: true, now);
+    }
+
+    /// <summary>Nobody has come to the new date of a single day, and those who came in vain must hear of it.</summary>
+    private ImmutableArray<ActivityEvent> TakeBackAttendanceOfMovedDay(Caller by, PlannedTime times, DateTimeOffset now)
+    {
+        var isSingleDay = Schedule.MeetingDays.Length == 1 && CourseHistory is null;
+        if (!isSingleDay || times.Starts is not { } starts || starts <= now)
+        {
+            return [];
+        }
+
+        if (Oslo.DayOf(starts) == Schedule.MeetingDays[0].Day)
+        {
+            return [];
+        }
+
+        var attended = Seats.All.Values.Where(it => it.State == RegistrationState.Attended);
+        var decisions = attended.Select(it => TakeBackAttendance(by, it.Id));
+        return [.. decisions.Where(it => it.Refusal is null).SelectMany(it => it.Events)];
     }
 
     private Refusal? CheckIsOwnersEditor(Caller by) =>

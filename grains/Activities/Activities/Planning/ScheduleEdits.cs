@@ -83,6 +83,11 @@ internal static class ScheduleEdits
             return ActivityRefusals.TimeIsAShape;
         }
 
+        if (LeavesSessionsBehind(schedule.Facts, after))
+        {
+            return ActivityRefusals.DatesFollowProgramme;
+        }
+
         var moved = schedule with { Facts = after };
         var newStarts = moved.MeetingDays.Select(it => it.Starts).Except(schedule.MeetingDays.Select(it => it.Starts));
         if (newStarts.Any(it => it <= now) || (needsComingDay && moved.NextDayStart(now) is null))
@@ -103,6 +108,28 @@ internal static class ScheduleEdits
         var coming = later.Where(it => it > now).ToArray();
         var onlyAddsDays = earlier.All(later.Contains);
         return onlyAddsDays || coming.Length == 0 || coming.Intersect(earlier).Any() ? null : coming[0];
+    }
+
+    /// <summary>
+    /// True if a course gets a first or last date without a session. That would add no evening, or make one last a day.
+    /// </summary>
+    private static bool LeavesSessionsBehind(ActivityFacts before, ActivityFacts after)
+    {
+        DateOnly[] days = [.. after.Programme.Select(it => Oslo.DayOf(it.Starts)).Distinct().Order()];
+        if (days.Length < 2 || !after.Programme.SequenceEqual(before.Programme))
+        {
+            return false;
+        }
+
+        var lastEnd = after.Programme.Max(it => it.Ends);
+        return IsNewDate(after.Times.Starts, before.Times.Starts, days[0])
+            || IsNewDate(after.Times.Ends, before.Times.Ends, Oslo.DayOf(lastEnd));
+
+        static bool IsNewDate(DateTimeOffset? sent, DateTimeOffset? stored, DateOnly ofSession)
+        {
+            var day = Oslo.DayOf(sent!.Value);
+            return day != Oslo.DayOf(stored!.Value) && day != ofSession;
+        }
     }
 
     /// <summary>

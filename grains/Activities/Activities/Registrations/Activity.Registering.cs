@@ -131,6 +131,13 @@ internal sealed partial record Activity
             ),
         };
 
+    /// <summary>A larger party adds people, which a key that only writes cannot do while the form is closed.</summary>
+    public Decision<ActivityEvent> ResizePartyFor(Caller by, RegistrationId id, int party, DateTimeOffset now)
+    {
+        var addsPeople = party > Seats.FindRegistration(id)?.Party;
+        return addsPeople && IsClosedForWriteOnlyKey(by, now) ? ActivityRefusals.NotOpen : ResizeParty(id, party, now);
+    }
+
     /// <summary>
     /// Changes the number of people. Whoever has a seat keeps it: a larger group needs free seats. On the waiting list
     /// the place stays the same.

@@ -110,14 +110,16 @@ internal sealed partial record Activity
     {
         if (EditsForOrganiser(by))
         {
-            // A key that cannot see the participants usually serves a public form, where nobody vets the sign-ups.
-            var mayAdd = TakesSignUps(now) || by.MayReadRegistrations();
-            return mayAdd ? CheckOrganiserCanAddParticipants(now) : ActivityRefusals.NotOpen;
+            return IsClosedForWriteOnlyKey(by, now) ? ActivityRefusals.NotOpen : CheckOrganiserCanAddParticipants(now);
         }
 
         var mustSignUpElsewhere = Facts!.Profile.SignUpUrl is not null && !IsCoOrganiser(by);
         return TakesSignUps(now) && !mustSignUpElsewhere ? null : ActivityRefusals.NotOpen;
     }
+
+    /// <summary>A key that cannot see the participants usually serves a public form, where nobody vets sign-ups.</summary>
+    private bool IsClosedForWriteOnlyKey(Caller by, DateTimeOffset now) =>
+        EditsForOrganiser(by) && !by.MayReadRegistrations() && !TakesSignUps(now);
 
     /// <summary>Organisers can add people who call or come, whether or not the public can sign up.</summary>
     private Refusal? CheckOrganiserCanAddParticipants(DateTimeOffset now)

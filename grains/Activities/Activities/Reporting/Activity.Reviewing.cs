@@ -5,8 +5,8 @@ namespace NetworkBackend.Activities;
 /// <summary>A person reviews possible personal data in the minutes and group work before they become public.</summary>
 internal sealed partial record Activity
 {
-    /// <summary>The organisation whose request to publish the report was held by findings; null for none.</summary>
-    public OrganisationId? ReportReviewer { get; init; }
+    /// <summary>The organisations whose requests to publish the report were held by findings.</summary>
+    public ImmutableArray<OrganisationId> ReportReviewers { get; init; } = [];
 
     /// <summary>Refuses a decision that would publish a report with unconfirmed findings.</summary>
     public static Decision<ActivityEvent> HoldReport(Decision<ActivityEvent> decision, bool hasFindings)
@@ -24,7 +24,7 @@ internal sealed partial record Activity
     /// <summary>Gives an organiser's staff the task of reviewing the findings.</summary>
     public Decision<ActivityEvent> RequestReportReview(OrganisationId reviewer)
     {
-        if (Phase == ActivityPhase.Reported || ReportReviewer == reviewer)
+        if (Phase == ActivityPhase.Reported || ReportReviewers.Contains(reviewer))
         {
             return Decision.AlreadySo;
         }

@@ -48,6 +48,14 @@ public class RegisteringFromACentresOwnForm(RunningGateway gateway) : IAsyncLife
         await _staff.Patch(activity, new { signUpUntil = DateIn(-2) }, IfMatch.Any).IsStatus(200);
 
         await _form.Post(registrationsPath, new { name = "Liv Prøve" }).IsProblem(409, "registration.not_open");
+        await _form.Patch(itemPath, new { party = 2 }).IsProblem(409, "registration.not_open");
+        var larger = new
+        {
+            name = "Per Prøve",
+            externalId = "17",
+            party = 2,
+        };
+        await _form.Post(registrationsPath, larger).IsProblem(409, "registration.not_open");
 
         await _staff.Post(registrationsPath, new { name = "Liv Prøve" }).IsStatus(201);
         await _form.Patch(itemPath, new { note = "Tolk" }).IsStatus(200);

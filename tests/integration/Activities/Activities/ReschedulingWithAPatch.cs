@@ -111,6 +111,15 @@ public class ReschedulingWithAPatch(RunningGateway gateway)
         Assert.Equal(before.Tag, (await gateway.Operator.Get(_path)).Tag);
     }
 
+    [Theory, InlineData("starts", 5, 18), InlineData("starts", 1, 18), InlineData("ends", 27, 20)]
+    public async Task another_first_or_last_date_of_a_course_needs_its_programme(string field, int day, int hour)
+    {
+        await Open(6, 13, 20);
+        JsonObject body = new() { [field] = At(day, hour), ["reason"] = Reason };
+
+        await Patch(body).IsProblem(422, "activity.dates_follow_programme");
+    }
+
     [Fact]
     public async Task the_reason_that_is_sent_back_explains_no_new_change()
     {

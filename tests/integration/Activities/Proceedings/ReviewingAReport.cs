@@ -60,6 +60,24 @@ public sealed class ReviewingAReport(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task a_co_organisers_held_report_leaves_the_owner_its_task()
+    {
+        var partner = await gateway.CreateCentre();
+        var partnersProgram = await gateway.IssueKeyFor(partner, "editor");
+        var plan = ExampleItems.Activity(_centre, format: "digital", period: "2020-01", organisers: [partner]);
+        _id = (await _program.Post("/v1/activities", plan).IsStatus(201)).Text("id");
+        await partnersProgram.Post($"{Path}/organisers/{partner}/accept", null).IsStatus(200);
+        await _program.Post($"{Path}/confirm", null, IfMatch.Any).IsStatus(200);
+        await _program.Post($"{Path}/hold", null, IfMatch.Any).IsStatus(200);
+        await WriteMinutes(Present).IsStatus(201);
+        await Report(_program).IsProblem(409, "report.findings_open");
+
+        await Report(partnersProgram).IsProblem(409, "report.findings_open");
+
+        Assert.True(await HasTask());
+    }
+
+    [Fact]
     public async Task staff_confirm_a_held_report_at_the_desk()
     {
         await WriteMinutes(Present).IsStatus(201);

@@ -61,7 +61,8 @@ internal sealed partial class StoryReaders(RunningGateway gateway, string stem, 
         Readings.Add(Spaces().Replace(withoutIds, " "));
     }
 
-    [GeneratedRegex(@"\b(upd|act|con)-[a-z0-9-]{10,}|\b[0-9a-f]{40,}\b")]
+    // A document holds its ids, so its compressed size differs too.
+    [GeneratedRegex(@"\b(upd|act|con)-[a-z0-9-]{10,}|\b[0-9a-f]{40,}\b|\b\d+\skB\b")]
     private static partial Regex Ids();
 
     [GeneratedRegex(@"\s+")]

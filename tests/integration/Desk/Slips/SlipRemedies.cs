@@ -51,6 +51,7 @@ internal static class SlipRemedies
             ["changeOrganisers ta-tilbake"] = "saveActivity",
             ["changeOrganisers igjen"] = "changeOrganisers ta-tilbake",
             ["changeDoorList ny"] = "changeDoorList fjern",
+            ["changeDoorList ny-har-kommet"] = "changeDoorList fjern",
             ["changeDoorList rett"] = "changeDoorList rett",
             ["changeDoorList ja"] = "changeDoorList fjern",
             ["changeDoorList behold"] = "changeDoorList fjern",
@@ -95,13 +96,14 @@ internal static class SlipRemedies
             ["saveItem vis"] = "A preview saves nothing.",
             ["searchItems"] = "A search saves nothing.",
             ["answerItem lest"] = "It only dismisses a notice.",
+            ["answerItem kommenter"] = "The lead may have read it, so a new comment replaces it.",
             ["saveActivity publiser"] = "People may have seen it, so it is unlisted or cancelled instead of deleted.",
             ["changeDates ny"] = "A proposed date binds nobody, and goes when the activity is published.",
             ["answerActivity lest"] = "It only dismisses a notice.",
             ["answerActivity lest-fjernet"] = "It only dismisses a notice.",
             ["answerMention lest"] = "It only dismisses a notice.",
             ["changeDoorList privat"] = "It only shows a link.",
-
+            ["changeDoorList lest"] = "It only dismisses a notice.",
             ["changeEvaluation lapper"] = "Slips that nobody hands out do nothing.",
         };
 }

@@ -408,7 +408,7 @@ foreach (var code in (await Done(held.Evaluation.Codes.PostAsync(new() { Count =
 
 Say(string.Join('\n', statuses));
 await Done(held.Evaluation.Close.PostAsync());
-await Done(held.Report.PostAsync(asItIs));
+await Done(held.Report.PostAsync(new(), asItIs));
 var report = await Text(everybody.V1.Activities[past].ReportMd.GetAsync());
 Say(report.Split('\n').Count(it => Regex.IsMatch(it, "Husmøter der alle bestemmer|3 svarte")));
 var source = (

@@ -15,6 +15,8 @@ public class BreakingNobody
         // The server described them, but never sent them.
         "202 is not answered any more",
         ".pending is not there any more",
+        // A person confirms the findings of personal data in it.
+        "POST /v1/activities/{}/report: a body is taken now",
     ];
 
     [Fact]

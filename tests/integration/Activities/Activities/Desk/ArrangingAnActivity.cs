@@ -72,6 +72,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
                 {
                     Content = new FormUrlEncodedContent([
                         new("nr", number),
+                        new("vist-arrangor", organiser.CurrentOrganisation),
                         new("navn", "Ola"),
                         new("kontakt", "ola@senteret.example"),
                     ]),

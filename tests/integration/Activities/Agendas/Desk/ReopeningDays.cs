@@ -130,6 +130,24 @@ public sealed class ReopeningDays(FailingCommands gateway) : IAsyncLifetime
         await gateway.Operator.Post($"{Hours}/reopen", new { date = DateOf(2) }).IsStatus(200);
     }
 
+    [Theory, InlineData(17), InlineData(19)]
+    public async Task somebody_who_was_checked_in_hears_that_the_evening_has_moved(int hour)
+    {
+        var film = await _day.AddActivity("Kino", 18);
+        var mailbox = gateway.Mailbox("liv");
+        await _day.AddParticipant(film, "Liv Prøve", mailbox);
+        await _day.SetClockTo(hour);
+        await _day.OpenList(film);
+        await Staff.Press("Kryss av");
+        var move = new { starts = _day.TimeOn(7, 18), reason = "Filmen kom ikke" };
+
+        await gateway.Operator.Patch($"/v1/activities/{film}", move, IfMatch.Any).IsStatus(200);
+
+        var registrations = await gateway.Operator.Get($"/v1/activities/{film}/registrations");
+        Assert.Equal("registered", Assert.Single(registrations.Items).GetProperty("state").GetString());
+        await gateway.WaitForMail(mailbox, 2);
+    }
+
     private string DateOf(int daysLater) => $"{_day.Today.AddDays(daysLater):O}";
 
     private async Task CloseAndCancel(string item, int first, int last)

@@ -240,8 +240,9 @@ internal sealed class AttendanceCommands(
         return DeskWords.InvalidInputRefusal(words.MailFailedSinceTheCall(words.NameOf(person)));
     }
 
-    private DateTimeOffset? ReadListedAt() =>
+    /// <summary>A form without the time has shown nothing, and so settles nothing.</summary>
+    private DateTimeOffset ReadListedAt() =>
         DateTimeOffset.TryParse(request.ReadText(ListedAtField), CultureInfo.InvariantCulture, out var listedAt)
             ? listedAt.ToUniversalTime()
-            : null;
+            : DateTimeOffset.UnixEpoch;
 }

@@ -136,9 +136,9 @@ internal static class AttendanceWords
         public string AddingMeans => words[
             "Den du legger til, har møtt.", "Den du legg til, har møtt.", "Anyone you add now will be checked in."];
         public string AddedPersonStaysInCourse => words[
-            "De står på listen også de neste gangene, til du melder dem av.",
-            "Dei står på lista også dei neste gongene, til du melder dei av.",
-            "They stay on the list for the remaining sessions until you remove them."];
+            "Påmeldingen gjelder også de neste gangene, til du melder personen av.",
+            "Påmeldinga gjeld også dei neste gongene, til du melder personen av.",
+            "The sign-up also holds for the remaining sessions, until you cancel it."];
         public string SignSomebodyUp => words["Meld på noen", "Meld på nokon", "Sign someone up"];
         public string SignUpOrAddArrived => words[
             "Meld på noen, eller legg til noen som har kommet",
@@ -146,9 +146,9 @@ internal static class AttendanceWords
             "Sign someone up, or add someone who has arrived"];
         public string AddAndCheckIn => words["Legg til og kryss av", "Legg til og kryss av", "Add and check in"];
         public string CheckInOnlyArrived => words[
-            "Kryss bare av dem som har kommet. De teller med, også når det er fullt. Andre havner da bakerst på ventelista.",
-            "Kryss berre av dei som har kome. Dei tel med, også når det er fullt. Andre hamnar då bakarst på ventelista.",
-            "Only check in people who have arrived. They count even if it is full, while anyone else joins the end of the waiting list."];
+            "«Legg til» melder bare på. Er det fullt, havner personen på ventelista. Den som har kommet, teller med uansett.",
+            "«Legg til» melder berre på. Er det fullt, hamnar personen på ventelista. Den som har kome, tel med uansett.",
+            "‘Add’ only signs somebody up, on the waiting list if it is full. Somebody who has arrived counts in any case."];
         public string PrintOrDownload => words[
             "Skriv ut eller last ned",
             "Skriv ut eller last ned",
