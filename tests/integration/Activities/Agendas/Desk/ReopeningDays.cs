@@ -136,6 +136,7 @@ public sealed class ReopeningDays(FailingCommands gateway) : IAsyncLifetime
         var film = await _day.AddActivity("Kino", 18);
         var mailbox = gateway.Mailbox("liv");
         await _day.AddParticipant(film, "Liv Prøve", mailbox);
+        await gateway.WaitForMail(mailbox);
         await _day.SetClockTo(hour);
         await _day.OpenList(film);
         await Staff.Press("Kryss av");
@@ -145,7 +146,8 @@ public sealed class ReopeningDays(FailingCommands gateway) : IAsyncLifetime
 
         var registrations = await gateway.Operator.Get($"/v1/activities/{film}/registrations");
         Assert.Equal("registered", Assert.Single(registrations.Items).GetProperty("state").GetString());
-        await gateway.WaitForMail(mailbox, 2);
+        var mail = await gateway.WaitForMail(mailbox, 2);
+        Assert.Contains("Filmen kom ikke", mail.Text, StringComparison.Ordinal);
     }
 
     private string DateOf(int daysLater) => $"{_day.Today.AddDays(daysLater):O}";
