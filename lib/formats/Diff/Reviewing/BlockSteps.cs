@@ -157,6 +157,12 @@ internal sealed class BlockSteps
             return AddReplacement(pair, EditStep.FirstOf(sentences.Steps.Select(it => it.Doubt).Append(ofMarker)));
         }
 
+        // A heading's mark belongs to its first sentence, so single sentences would lose or double it.
+        if (old.IsHeading || written.IsHeading)
+        {
+            return AddReplacement(pair, EditStep.FirstOf(sentences.Steps.Select(it => it.Doubt)));
+        }
+
         Steps.AddRange(sentences.Steps);
         return sentences.Apply;
     }

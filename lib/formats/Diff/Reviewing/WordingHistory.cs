@@ -84,8 +84,12 @@ internal sealed class WordingHistory
     }
 
     /// <summary>True if no version has had any sentence of a passage.</summary>
-    public bool IsWhollyNew(string passage) =>
-        !SentenceSplitter.SentencesOf(passage).Exists(it => _removed.ContainsKey(it) || _versions[^1].CountOf(it) > 0);
+    public bool IsWhollyNew(string passage)
+    {
+        // A heading's second sentence gets the mark when the first one is deleted.
+        var sentences = SentenceSplitter.SentencesOf(passage).SelectMany(it => new[] { it, it.TrimStart('#', ' ') });
+        return !sentences.Any(it => _removed.ContainsKey(it) || _versions[^1].CountOf(it) > 0);
+    }
 
     /// <summary>True if a passage has a sentence that no version has had, and so is its editor's own.</summary>
     public bool HasNewSentence(string passage) => !SentenceSplitter.SentencesOf(passage).All(WasEverWritten);

@@ -237,6 +237,18 @@ public class ReviewingAnEdit
     }
 
     [Fact]
+    public void a_heading_that_loses_its_first_sentence_stays_one_heading()
+    {
+        string[] texts = [$"## {Ten}§{Raffle}", $"## {Ten} {Reasons}§{Raffle}"];
+        var pasted = $"## {Reasons}§{Bazaar}";
+        var changes = Review(texts, pasted).Changes.ToLookup(it => it.Doubt == ChangeDoubt.None);
+
+        var review = Review(texts, pasted, ticked: changes[true], keepingBoth: changes[false]);
+
+        Assert.Equal(Text($"## {Ten} {Reasons}§{Bazaar}"), review.Result);
+    }
+
+    [Fact]
     public async Task random_old_and_fresh_copies_undo_nothing_without_a_tick()
     {
         var seeds = Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(8, 400, 2400));
