@@ -6,6 +6,7 @@ using NetworkBackend.Lists.Rows;
 using NetworkBackend.Lists.Tables;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Offerings.Previews;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Layout;

@@ -72,10 +72,6 @@ internal static class ImportWords
             "Tilbudene står ikke på nettsiden på helligdager. Det kan dere endre for hvert tilbud etterpå.",
             "Tilboda står ikkje på nettsida på heilagdagar. Det kan de endre for kvart tilbod etterpå.",
             "These offerings will be hidden on public holidays. You can change this for each one afterwards."];
-        public string LookOnceMore => words[
-            "Vi har lest endringene, men ikke lagret noe ennå. Se over radene, og trykk på knappen en gang til.",
-            "Vi har lese endringane, men ikkje lagra noko enno. Sjå over radene, og trykk på knappen ein gong til.",
-            "The preview has been updated, but nothing has been saved yet. Check the rows, then press the button again."];
         public string MarksInText => words[
             $"{CellMarks.MarkAsStruck("Slik")} er overstrøket tekst. {CellMarks.Merged} er en celle som er slått sammen med den til venstre.",
             $"{CellMarks.MarkAsStruck("Slik")} er overstroken tekst. {CellMarks.Merged} er ei celle som er slått saman med den til venstre.",
@@ -179,25 +175,5 @@ internal static class ImportWords
             var last = times.Until is { } until ? $"{words["til og med", "til og med", "until"]} {Day(until)}" : "";
             return $"{first} {last}".Trim() is { Length: > 0 } period ? NorwegianDates.Capitalise(period) : null;
         }
-
-        /// <summary>Says all times, e.g. "Annenhver tirsdag 18–20".</summary>
-        public string DescribeWeeklyTimes(WeeklyTimes times, SiteWords siteWords) => times.Times.IsEmpty ? words.OnRequest
-            : NorwegianDates.Capitalise(string.Join(", ", times.Times.Select(time =>
-            {
-                var named = words.JoinWithAnd([.. time.Days.Select(siteWords.NameOfWeekday)]);
-                var often = time.OfMonth switch
-                {
-                    null => $"{(time.Every == 1 ? words["hver", "kvar", "every"] : words["annenhver", "annakvar", "every other"])} {named}",
-                    { } week => $"{words.OrdinalWordOf(week)} {named} {words["i måneden", "i månaden", "of the month"]}",
-                };
-                var clocks = NorwegianDates.FormatTimeRange(time.Starts, time.Ends, words);
-                return time switch
-                {
-                    _ when time.Ends > time.Starts => $"{often} {clocks}",
-                    _ when time.Ends != TimeOnly.MinValue => $"{often} {clocks} {words["neste dag", "neste dag", "the next day"]}",
-                    _ when time.Starts == time.Ends => $"{often} {words["hele døgnet", "heile døgnet", "24 hours"]}",
-                    _ => $"{often} {clocks}",
-                };
-            })));
     }
 }
