@@ -6,7 +6,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
 usage() {
   cat <<'TEXT'
-bash deploy/restore.sh --from BACKUP --data FOLDER [--database "Host=…"] [--replace-journal-key | --planned-move]
+bash deploy/restore.sh --from BACKUP --data FOLDER [--database "Host=…"] --real-server|--rehearsal|--planned-move
 bash deploy/restore.sh --try --from BACKUPS --data FOLDER [--database "Host=…" --scratch-database NAME]
 
   --from      the folder of the backup, or a folder of backups for the newest whole one
@@ -14,6 +14,10 @@ bash deploy/restore.sh --try --from BACKUPS --data FOLDER [--database "Host=…"
               erased.log, which may be there
   --database  for a backup of PostgreSQL: an empty database, or the name of a new one; better in NETWORK_DATABASE
 
+  --real-server
+              the restored server sends e-mail and webhooks, so the old one must stay off. This is the default only
+              in a data folder with a server's anchors.log.
+  --rehearsal the restored server is offline at every start
   --replace-journal-key
               if journal.key is lost: makes a new one, or takes the one in the data folder. It can then no longer be
               proved that nobody changed the event log before.
@@ -39,7 +43,7 @@ while [ $# -gt 0 ]; do
     --database) need_value "$@"; export NETWORK_DATABASE=$2; shift 2 ;;
     --try) action=--try-restore; shift ;;
     --scratch-database) need_value "$@"; export NETWORK_SCRATCH_DATABASE=$2; shift 2 ;;
-    --replace-journal-key | --planned-move) more+=("$1"); shift ;;
+    --replace-journal-key | --planned-move | --real-server | --rehearsal) more+=("$1"); shift ;;
     *) refuse_option "$1" ;;
   esac
 done

@@ -38,6 +38,10 @@ internal static class MaintenanceCommand
             (["--move-to"], { Database: null }) => "--move-to needs --database: the PostgreSQL database to migrate to.",
             (not ["--backup-to"], { WithSecrets: true }) => "--with-secrets can only be used with --backup-to.",
             (not ["--restore-from"], { PlannedMove: true }) => "--planned-move can only be used with --restore-from.",
+            (not ["--restore-from"], { RealServer: true }) => "--real-server can only be used with --restore-from.",
+            (not ["--restore-from"], { Rehearsal: true }) => "--rehearsal can only be used with --restore-from.",
+            (_, { Rehearsal: true } and ({ RealServer: true } or { PlannedMove: true })) =>
+                "--rehearsal cannot be combined with --real-server or --planned-move: give one of them.",
             (_, { PlannedMove: true, ReplaceJournalKey: true }) =>
                 "--planned-move needs the old server's journal key: leave out --replace-journal-key.",
             (not ["--try-restore"], { ScratchDatabase: not null }) =>
@@ -148,13 +152,15 @@ internal static class MaintenanceCommand
     private static async Task<bool> Restore(StartOptions options, string backup)
     {
         using var claim = DataFolderLock.AcquireLock(options);
-        if (options.PlannedMove)
+        var purpose = options switch
         {
-            await BackupCommands.RestoreForPlannedMove(options.Silo, backup, Console.WriteLine);
-            return true;
-        }
-
-        await BackupCommands.Restore(options.Silo, backup, options.ReplaceJournalKey, Console.WriteLine);
+            { PlannedMove: true } => RestorePurpose.PlannedMove,
+            { RealServer: true } => RestorePurpose.RealServer,
+            { Rehearsal: true } => RestorePurpose.Rehearsal,
+            _ => RestorePurpose.Unchanged,
+        };
+        RestoreRequest request = new(backup, purpose) { IsKeyLost = options.ReplaceJournalKey };
+        await BackupCommands.Restore(options.Silo, request, Console.WriteLine);
         return !options.ReplaceJournalKey || await ReplaceJournalKey(options, NetworkSilo.ReplaceJournalKeyIfLost);
     }
 

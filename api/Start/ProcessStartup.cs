@@ -76,6 +76,8 @@ internal static class ProcessStartup
         if (options.HasSilo)
         {
             builder.Services.AddHostedService<UrgentTroubleRecorder>();
+            builder.Services.AddSingleton<CopiedErasuresWatch>();
+            builder.Services.AddHostedService(it => it.GetRequiredService<CopiedErasuresWatch>());
         }
 
         if (options.ImportWordpress is not null)
@@ -112,14 +114,17 @@ internal static class ProcessStartup
     }
 
     /// <summary>Runs the host. A silo first migrates its database. Throws if a background service fails.</summary>
-    public static async Task RunUntilStopped(this WebApplication app, StartOptions options)
+    /// <returns>True if the server has to start again.</returns>
+    public static async Task<bool> RunUntilStopped(this WebApplication app, StartOptions options)
     {
+        var erasures = app.Services.GetService<CopiedErasuresWatch>();
         ProgressBar rebuild = new("events");
         try
         {
             await BackgroundServiceFailures.RunAndRethrowServiceFailure(app, () =>
                 options.HasSilo ? NetworkSilo.PrepareAndRunHost(app, Console.WriteLine, rebuild.Show) : app.RunAsync()
             );
+            return erasures is { IsRestartDue: true };
         }
         catch (IOException e) when (e.InnerException is AddressInUseException)
         {

@@ -99,6 +99,11 @@ internal sealed class StartupBanner(
             API reference     {BrowserUrl()}/docs
             """
         );
+        if (options.Silo.IsRehearsal)
+        {
+            Console.WriteLine("Rehearsal         offline: no e-mail, webhooks or polls");
+        }
+
         if (started.DemoLinkSecret is { } codes)
         {
             var english = $"In English        {BrowserUrl()}{DemoSignInPages.SignInPathFor(codes, "en")}";

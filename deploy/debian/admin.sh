@@ -6,6 +6,8 @@ backups=/var/lib/network-backend-backups
 settings=/etc/network-backend/environment
 database=/etc/network-backend/database
 manual=/opt/network-backend/docs/operate
+# shellcheck source=deploy/debian/encryption.sh
+. /usr/lib/network-backend/encryption.sh
 
 # Where the service can read a backup that an earlier restore has set aside.
 staged=$data/.set-aside
@@ -16,7 +18,11 @@ network-backend-admin COMMAND [OPTION …]
 
   --sign-in-link         prints a link that signs the operator in once; asks for the key if operator.key is gone
   --restore-from BACKUP  stops the server, sets its data aside, restores the backup, starts the server, and prints the
-                         way back; add --planned-move for the last backup of a server that stays stopped
+                         way back; on a new machine, add --real-server or --rehearsal, or else --planned-move for the
+                         last backup of a server that stays stopped
+  --restored             starts the server once as restored, and so accepts the data of a snapshot or another tool
+  --set-up-copy          asks for the keys.secret that you have saved, and starts the encrypted copy
+  --decrypt FOLDER FILE  decrypts fetched backups with the keys.secret in FILE; a restore does that with the server's own
   --try-restore BACKUP   checks that the backup can be restored, while the server runs
   --backup-to FOLDER     makes a named backup, which you must delete yourself, in a new folder in $backups
   --record-copy          records that a job of your own has copied the backups to another machine
@@ -98,6 +104,50 @@ checked_backup() {
   echo "$backups${path#"$parent"}"
 }
 
+# Backups that stay encrypted count as damaged, so a restore passes them over.
+decrypt_fetched_backups() { [ ! -d "$backups" ] || decrypt_backups "$backups" "$secret_file" || true; }
+
+decrypt() {
+  [[ -d ${1:-} && -f ${2:-} ]] || fail "--decrypt needs a folder with backups, and a file with their keys.secret."
+  decrypt_backups "$1" "$2"
+}
+
+# A copy that nobody can open is worse than a plain one, so the secret must come from outside this machine.
+set_up_copy() {
+  local secret='' key earlier_key needing_earlier=/var/cache/network-backend-copy/earlier-secret
+  [ -n "$(setting NETWORK_COPY_TO)" ] || fail "First set NETWORK_COPY_TO in $settings. See $manual/backup.md#copies-on-another-machine"
+  wait_until_ready
+  echo "The copy is encrypted, and only keys.secret opens it. Save $secret_file away from this machine, if you have not."
+  read -rs -p "Paste keys.secret from where you have saved it: " secret || true
+  [ ! -t 0 ] || echo >&2
+  key=$(derive_key_id <"$secret_file")
+  [ "$(derive_key_id <<<"$secret")" = "$key" ] || fail "That is not this server's keys.secret. Nothing was changed. Save $secret_file, and try again."
+  earlier_key=$(first_line "$saved_key_file")
+  echo "$key" >"$saved_key_file"
+
+  # The backups from before a replacement need the old secret, which may be lost.
+  [ "${earlier_key:-$key}" = "$key" ] || systemctl start network-backend-backup
+  systemctl restart network-backend-copy || fail "The secret is right, but the copy failed. For the reason, run: journalctl -u network-backend-copy"
+  echo "The secret is right. Backups are encrypted before they leave this machine."
+  if [ -s "$needing_earlier" ]; then
+    echo "Keep the old keys.secret too. These copies need it:"
+    cat "$needing_earlier"
+  fi
+}
+
+# The setting is gone after this one start, also if it fails.
+start_as_restored() (
+  drop_in=/run/systemd/system/network-backend.service.d/zz-restored.conf
+  trap 'rm -f "$drop_in"; systemctl daemon-reload' EXIT
+  trap 'exit 1' HUP INT TERM
+  mkdir -p "${drop_in%/*}"
+  printf '[Service]\nEnvironment=NETWORK_RESTORED=true\n' >"$drop_in"
+  systemctl daemon-reload
+  systemctl restart network-backend
+  wait_until_ready
+  echo "The server has started as restored. Make a new backup: systemctl start network-backend-backup"
+)
+
 # Succeeds for the folder in which a restore has set data aside: is_set_aside PATH
 is_set_aside() { [ -d "$1" ] && [[ $(realpath "$1") = "$(realpath "${data%/*}")/${data##*/}"-before-restore-* ]]; }
 
@@ -126,11 +176,17 @@ is_of_another_installation() {
 # After anchors.log was removed, only the secrets show that a backup is this server's own: shares_secrets BACKUP
 shares_secrets() { as_service --verify && as_service --try-restore "$1"; } >/dev/null 2>&1
 
+is_rehearsal() { [ -e "$data/rehearsal.log" ]; }
+
 # Decides whether the restore is a move from another machine, and fails if that would replace a network in use.
 # Sets $is_move, and $is_unused for a move to a server without a centre.
 plan_restore() {
   local is_foreign=false centres
   is_move=false is_unused=false
+  if is_rehearsal; then
+    is_move=true is_unused=true
+    return
+  fi
   if is_of_another_installation "$backup"; then is_foreign=true; fi
   if ! $is_foreign && [ -s "$backup/anchors.log" ]; then return; fi
 
@@ -142,6 +198,32 @@ plan_restore() {
     [ "$centres" = unknown ] || shares_secrets "$backup" || refuse_move "$backup"
     # Also with the same secrets, the backup's anchors replace the present ones.
     is_move=true
+  fi
+}
+
+# Succeeds if the restore replaces the data of the real server, whose database may be damaged or new.
+is_real_server() {
+  if $is_unused; then return 1; fi
+  if ! $is_move && [ -s "$data/anchors.log" ]; then return 0; fi
+  [[ $(as_service --count-centres 2>/dev/null) =~ ^[1-9] ]]
+}
+
+# Adds to $options what the installation stays, or fails if it is empty and nothing says what it becomes: decide_purpose BACKUP
+decide_purpose() {
+  if [[ ${options[*]} = *--rehearsal* ]]; then
+    ! is_real_server || fail "This is the real server, and a rehearsal would replace its data. See $manual/backup.md#look-into-a-backup"
+  elif [[ ${options[*]} = *--real-server* || ${options[*]} = *--planned-move* ]]; then
+    return 0
+  elif is_rehearsal; then
+    options+=(--rehearsal)
+  elif is_real_server; then
+    options+=(--real-server)
+  else
+    fail "This installation is empty, so say what it becomes. Nothing was changed.
+The real server, which sends e-mail and webhooks. The old one must stay off:
+    network-backend-admin --restore-from $1 --real-server
+A rehearsal, which stays offline:
+    network-backend-admin --restore-from $1 --rehearsal"
   fi
 }
 
@@ -259,14 +341,17 @@ report_set_aside() {
 }
 
 restore() {
-  local backup=${1:-} is_move is_unused aside way_back unit running=() units=(network-backend.service network-backend-backup.timer)
+  local backup=${1:-} options=("${@:2}") option is_move is_unused aside way_back unit running=()
+  local units=(network-backend.service network-backend-backup.timer)
   is_set_aside "$backup" || backup=$(checked_backup "$backup")
   # With an option such as --help, the server would report success and restore nothing.
-  case "${*:2}" in
-    '' | --replace-journal-key) ;;
-    --planned-move) [ -e "$backup/manifest.json" ] || fail "--planned-move needs the path of the old server's last backup." ;;
-    *) fail "A restore takes one backup, and no option but --replace-journal-key or --planned-move." ;;
-  esac
+  for option in "${options[@]}"; do
+    case "$option" in
+      --replace-journal-key | --real-server | --rehearsal) ;;
+      --planned-move) [ -e "$backup/manifest.json" ] || fail "--planned-move needs the path of the old server's last backup." ;;
+      *) fail "A restore takes one backup, and no option but --real-server, --rehearsal, --planned-move or --replace-journal-key." ;;
+    esac
+  done
   [ -d "$data" ] || fail "$data is missing. See $manual/backup.md#restore-on-another-machine"
   if [ -e "$database" ]; then require_postgres_secrets; fi
   exec 9>/run/network-backend-restore.lock
@@ -277,8 +362,10 @@ restore() {
     stage_backup "$backup"
     backup=$staged
   fi
+  decrypt_fetched_backups
   backup=$(as_service --choose-backup "$backup")
   plan_restore
+  decide_purpose "$1"
   echo "Restoring the backup ${backup/#"$staged"/$1}"
   for unit in "${units[@]}"; do
     if systemctl is-active --quiet "$unit"; then running+=("$unit"); fi
@@ -291,7 +378,7 @@ restore() {
   systemctl stop "${units[@]}" network-backend-{backup,copy,trial}.service
   way_back=$(prepare_way_back "$aside" "$backup")
   mkdir "$aside/files"
-  if ! replace_data "$aside/files" "$backup" "${@:2}"; then
+  if ! replace_data "$aside/files" "$backup" "${options[@]}"; then
     find "$aside/files" -mindepth 1 -maxdepth 1 -exec mv -t "$data" {} +
     rmdir "$aside/files"
     rmdir --ignore-fail-on-non-empty "$aside"
@@ -313,7 +400,7 @@ restore() {
   trap - INT HUP PIPE
   wait_until_ready
   set_stale_operator_key_aside "$aside/files"
-  echo "The server is running."
+  if is_rehearsal; then echo "The rehearsal is running, offline."; else echo "The server is running."; fi
   if $is_move; then echo "Sign in with the passkey or operator key that you had when the backup was made."; fi
 }
 
@@ -325,6 +412,7 @@ try_restore() {
   if [ -n "$scratch" ] && [[ $scratch != *=* && ${options[*]} != *--scratch-database* ]]; then
     options+=(--scratch-database "$scratch")
   fi
+  decrypt_fetched_backups
   as_service --try-restore "$backup" "${options[@]}"
 }
 
@@ -333,9 +421,13 @@ if [ "${1:---help}" = --help ]; then usage; exit 0; fi
 case "$1" in
   --sign-in-link) print_sign_in_link ;;
   --restore-from) restore "${@:2}" ;;
+  --restored) start_as_restored ;;
+  --set-up-copy) set_up_copy ;;
+  --decrypt) decrypt "${@:2}" ;;
   --try-restore) try_restore "${@:2}" ;;
   --choose-backup)
     backup=$(checked_backup "${2:-}")
+    decrypt_fetched_backups
     as_service "$1" "$backup" "${@:3}"
     ;;
   --verify | --backup-to | --record-copy | --count-centres | --prepare | --replace-journal-key | --move-to | --take-back | --version)

@@ -25,8 +25,11 @@ add_program() {
 add_chores() {
   local units="$tree/usr/lib/systemd/system" timer
   install -D -m 755 "$here/copy.sh" "$tree/usr/lib/network-backend/copy"
+  install -m 644 -t "$tree/usr/lib/network-backend" "$here/encryption.sh"
   install -m 644 -t "$units" "$here"/*.service "$here"/*.timer
-  mkdir "$units/network-backend.service.wants"
+  install -D -m 644 -t "$units/network-backend.service.d" "$here/hold.conf"
+  mkdir "$units/network-backend.service.wants" "$units/multi-user.target.wants"
+  ln -s ../network-backend-hold.service "$units/multi-user.target.wants/"
   for timer in "$here"/*.timer; do ln -s "../${timer##*/}" "$units/network-backend.service.wants/"; done
 }
 

@@ -54,7 +54,8 @@ if [ "$1" = configure ] && dpkg --compare-versions "$version" lt "${2:-}"; then
   echo "    network-backend-admin --restore-from /var/lib/network-backend-backups/NAME"
 elif awaits_restore; then
   echo "This machine has backups and no data, so the server is stopped. Restore the newest backup:"
-  echo "    network-backend-admin --restore-from /var/lib/network-backend-backups"
+  echo "    network-backend-admin --restore-from /var/lib/network-backend-backups --real-server"
+  echo "For a rehearsal, write --rehearsal instead of --real-server."
 else
   start_units
 fi

@@ -14,6 +14,7 @@ fi
 
 # After a return to the archive, these files belong to that installation.
 if [ "$1" = purge ] && [ ! -f /etc/systemd/system/network-backend.service ]; then
+  rm -f /etc/network-backend/saved-key
   remove_with_empty_folder /etc/network-backend/environment
   remove_with_empty_folder /etc/systemd/system/network-backend.service.d/sqlite.conf
   remove_with_empty_folder /etc/systemd/system/network-backend-backup.service.d/sqlite.conf

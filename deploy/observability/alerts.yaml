@@ -181,7 +181,7 @@ groups:
           summary: "The backups were last copied to another machine more than two days ago."
           runbook: docs/operate/runbook.md#the-last-backup-is-old
       - alert: BackupDutyUndone
-        expr: max by (kind) (network_trouble{kind=~"backup-copy-missing|trial-restore-failed|data-kept-too-long|machine-went-back"}) > 0
+        expr: max by (kind) (network_trouble{kind=~"backup-copy-missing|trial-restore-failed|data-kept-too-long|machine-went-back|copy-secret-unconfirmed"}) > 0
         for: 10m
         labels: { severity: warn }
         annotations:

@@ -75,8 +75,13 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
     }
 
     /// <summary>Gives the folder its name and, among other backups, its <see cref="BackupOrder"/>.</summary>
-    private static void FinaliseFolder(string part, string name, DateTimeOffset? logicalTime)
+    private void FinaliseFolder(string part, string name, DateTimeOffset? logicalTime)
     {
+        if (Rehearsal.IsMarked(options.DataFolder))
+        {
+            Rehearsal.MarkFolder(part);
+        }
+
         if (logicalTime is { } time)
         {
             BackupOrder.WriteLogicalTime(part, time);

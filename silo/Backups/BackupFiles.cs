@@ -23,6 +23,8 @@ internal static class BackupFiles
     [
         DataFiles.Anchors,
         DataFiles.Erased,
+        DataFiles.MissingErasures,
+        DataFiles.Rehearsal,
         DataFiles.Newest,
         DataFiles.JournalKey,
         DataFiles.KeysSecret,

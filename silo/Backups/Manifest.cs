@@ -121,6 +121,8 @@ internal sealed record Manifest(
             var sentence = name switch
             {
                 _ when !BackupFiles.AllFileNames.Contains(name) => $"The manifest in '{folder}' lists an unknown file.",
+                _ when !File.Exists(file) && Directory.EnumerateFiles(folder, $"{name}.*.age").Any() =>
+                    $"The backup '{folder}' is encrypted: open it with network-backend-admin --decrypt, and the keys.secret of its time.",
                 _ when !File.Exists(file) =>
                     $"The file {name} is missing in the backup '{folder}': restore another backup.",
                 _ when await HashFile(file, cancellation) != hash =>

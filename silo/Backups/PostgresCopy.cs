@@ -152,7 +152,7 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         await database.RunScript("ANALYZE");
         await database.RunInTransaction(async session =>
         {
-            await session.Execute([RestoreDueFile.StoreRestoreNameStatement(name)]);
+            await session.Execute(target.MarkDatabaseStatements(name));
             await session.RunScript($"DROP TABLE {StartObstacle.Restoring}");
             await session.Commit();
             return true;

@@ -7,23 +7,18 @@ namespace NetworkBackend.Silo.Backups;
 /// <summary>Restores a backup into an empty database and data folder.</summary>
 internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Secrets secrets)
 {
-    /// <summary>True if the old server was stopped for good before the backup, so that nothing is lost.</summary>
-    public bool IsPlannedMove { get; init; }
-
-    /// <param name="backup">The folder of the backup, or a folder of backups.</param>
-    /// <param name="isKeyLost">
-    /// True if the journal key is lost, so that the event log cannot be verified before the key is replaced.
-    /// </param>
     /// <param name="say">Called with each line of output.</param>
     /// <exception cref="StartRefusedException">The backup is incomplete, or the target is not empty.</exception>
-    public async Task Run(string backup, bool isKeyLost, Action<string> say, CancellationToken cancellation)
+    public async Task Run(RestoreRequest request, Action<string> say, CancellationToken cancellation)
     {
+        var backup = request.Backup;
+        var isPlannedMove = request.Purpose == RestorePurpose.PlannedMove;
         BackupChooser chooser = new(options.DataFolder, copy, ProcessClock.Current, say);
         var chosen = await chooser.ChooseForRestore(backup, cancellation);
         if (chosen is not null && chosen != backup)
         {
             // If the last backup was not copied, the newest one here would lose a day, and nobody would be told.
-            if (IsPlannedMove)
+            if (isPlannedMove)
             {
                 throw new StartRefusedException(
                     "--planned-move needs the path of the old server's last backup, not a folder of backups."
@@ -50,8 +45,12 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
             await SqliteLeftover.DeleteIfWithoutEvents(options, cancellation);
         }
 
-        RestoreTarget target = new(options.DataFolder, backup, secrets, isKeyLost) { IsPlannedMove = IsPlannedMove };
-        if (IsPlannedMove && FindEvidenceOfLaterWrites(backup) is { } evidence)
+        RestoreTarget target = new(options.DataFolder, backup, secrets, request.IsKeyLost)
+        {
+            IsPlannedMove = isPlannedMove,
+            IsRehearsal = DecideIfRehearsal(request, backup),
+        };
+        if (isPlannedMove && FindEvidenceOfLaterWrites(backup) is { } evidence)
         {
             throw new StartRefusedException(
                 $"'{evidence}' shows that the old server was used after this backup: name its last backup, or leave out --planned-move."
@@ -72,12 +71,48 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
                 ? $"It also erases again what {DataFiles.Erased} in '{options.DataFolder}' lists, and repeats its revocations, withdrawals and cancellations."
                 : $"People and texts that were erased after the backup are back. If you have the newest {DataFiles.Erased}, put it into '{options.DataFolder}' before you start the server, and they are erased again."
         );
+        if (target.IsRehearsal)
+        {
+            say("This is a rehearsal: at every start, the server sends no e-mail and calls no other server.");
+        }
+
         if (!target.HasKeysSecret)
         {
             say(
                 $"Before you start the server, put keys.secret into '{options.DataFolder}': API keys are derived from it, and the backup does not contain it."
             );
         }
+    }
+
+    /// <exception cref="StartRefusedException">It is unclear, or a rehearsal's data would become real.</exception>
+    private bool DecideIfRehearsal(RestoreRequest request, string backup)
+    {
+        var isUnchanged = request.Purpose == RestorePurpose.Unchanged;
+        if (request.Purpose == RestorePurpose.Rehearsal || (isUnchanged && Rehearsal.IsMarked(options.DataFolder)))
+        {
+            return true;
+        }
+
+        if (Rehearsal.IsMarked(backup))
+        {
+            throw new StartRefusedException(
+                $"'{backup}' is the backup of a rehearsal: name one of the real server's, or add --rehearsal."
+            );
+        }
+
+        // A server's anchors stay in its folder when its database is replaced.
+        if (isUnchanged && LogHistory.Read(options.DataFolder).FirstAnchor is null)
+        {
+            throw new StartRefusedException(
+                $"""
+                This installation is empty, so say what it becomes. Nothing was changed. Repeat the command with one of these:
+                  --restore-from {request.Backup} --real-server   sends e-mail and webhooks, so the old server must stay off
+                  --restore-from {request.Backup} --rehearsal     stays offline
+                """
+            );
+        }
+
+        return false;
     }
 
     /// <summary>The path of a longer erasure log, or of a newer backup beside this one; null if there is none.</summary>

@@ -32,8 +32,11 @@ internal sealed class RestoreTarget
         StartRefusedException.ThrowIfReasonGiven(FindReasonToRefuseRestore());
     }
 
-    /// <inheritdoc cref="Restoration.IsPlannedMove"/>
+    /// <summary>True if the old server was stopped for good before the backup, so that nothing is lost.</summary>
     public bool IsPlannedMove { get; init; }
+
+    /// <summary>True if the installation becomes a <see cref="Rehearsal"/>.</summary>
+    public bool IsRehearsal { get; init; }
 
     private string? FindReasonToRefuseRestore()
     {
@@ -112,8 +115,25 @@ internal sealed class RestoreTarget
             new ErasureFile(Path.Combine(_backup, DataFiles.Erased)).CopyTo(ErasureLogPath);
         }
 
+        if (IsRehearsal)
+        {
+            Rehearsal.MarkFolder(_folder);
+        }
+        else
+        {
+            Rehearsal.UnmarkFolder(_folder);
+        }
+
         RestoreDueFile.Write(_folder, name, ApplicableAnchorsLength(new AnchorFile(TargetAnchorsPath)));
         DurableFiles.SyncToDisk(_folder);
+    }
+
+    /// <summary>Writes to the restored database what the files say.</summary>
+    /// <param name="name">The name of this restore.</param>
+    public Statement[] MarkDatabaseStatements(string name)
+    {
+        var storeName = RestoreDueFile.StoreRestoreNameStatement(name);
+        return IsRehearsal ? [storeName, Rehearsal.MarkDatabaseStatement] : [storeName];
     }
 
     private static bool AreKnownAndDifferent(string? one, string? other) =>

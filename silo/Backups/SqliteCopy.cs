@@ -72,7 +72,7 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
                 await VerifyCopy(scratch, key, say, cancellation);
             }
 
-            await MarkDatabaseAsRestored(scratch, name);
+            await MarkDatabaseAsRestored(scratch, target.MarkDatabaseStatements(name));
             DurableFiles.SyncToDisk(file);
             target.WriteSecretsAnchorsAndDueFile(name);
             FailurePoint.TriggerIfSelected("restore-settled");
@@ -109,12 +109,12 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         connection.Execute(Statement.Of($"VACUUM INTO {toFile}"));
     }
 
-    private async Task MarkDatabaseAsRestored(string folder, string name)
+    private async Task MarkDatabaseAsRestored(string folder, Statement[] marks)
     {
         await using var database = CreateDatabaseClient(options with { IsReadOnly = false, DataFolder = folder });
         await database.RunInTransaction(async session =>
         {
-            await session.Execute([RestoreDueFile.StoreRestoreNameStatement(name)]);
+            await session.Execute(marks);
             await session.Commit();
             return true;
         });

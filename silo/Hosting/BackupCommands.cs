@@ -78,7 +78,14 @@ public static class BackupCommands
     public static Task PlanCopy(SiloSettings settings, string folder, IEnumerable<string> report, Action<string> say) =>
         RunAndTranslateErrors("The copy could not be compared", () =>
         {
-            CopyPlanner planner = new(settings.DataFolder, DatabaseCopyFor(settings), ProcessClock.Current, say);
+            CopySigner signer = new(SecretsFor(settings).DemandJournalKey());
+            CopyPlanner planner = new(
+                settings.DataFolder,
+                DatabaseCopyFor(settings),
+                signer,
+                ProcessClock.Current,
+                say
+            );
             return planner.Plan(folder, CopyReport.Parse(report));
         });
 
@@ -123,28 +130,14 @@ public static class BackupCommands
 
     /// <summary>Restores a backup into an empty data folder and, for PostgreSQL, an empty database.</summary>
     /// <param name="settings">The target.</param>
-    /// <param name="backup">The backup's folder.</param>
-    /// <param name="isKeyLost">True if the journal key is lost, and will be replaced afterwards.</param>
+    /// <param name="request">The backup, and what it becomes.</param>
     /// <param name="say">Called with each line of output.</param>
     /// <exception cref="SiloRefusedException">The backup cannot be restored.</exception>
-    public static Task Restore(SiloSettings settings, string backup, bool isKeyLost, Action<string> say) =>
+    public static Task Restore(SiloSettings settings, RestoreRequest request, Action<string> say) =>
         RunAndTranslateErrors("The restore failed", async () =>
         {
             Restoration restoration = new(settings.Storage, DatabaseCopyFor(settings), SecretsFor(settings));
-            await restoration.Run(backup, isKeyLost, say, CancellationToken.None);
-            await KeptDataCheckFor(settings, say).TryNameReplacedDatabases();
-        });
-
-    /// <summary>Restores the last backup of a server that stays stopped, so nobody is told of a loss.</summary>
-    /// <inheritdoc cref="Restore"/>
-    public static Task RestoreForPlannedMove(SiloSettings settings, string backup, Action<string> say) =>
-        RunAndTranslateErrors("The restore failed", async () =>
-        {
-            Restoration restoration = new(settings.Storage, DatabaseCopyFor(settings), SecretsFor(settings))
-            {
-                IsPlannedMove = true,
-            };
-            await restoration.Run(backup, isKeyLost: false, say, CancellationToken.None);
+            await restoration.Run(request, say, CancellationToken.None);
             await KeptDataCheckFor(settings, say).TryNameReplacedDatabases();
         });
 

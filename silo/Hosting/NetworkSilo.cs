@@ -63,6 +63,18 @@ public sealed record SiloSettings
     /// <summary>True for a place to try. It calls servers on this machine also when <see cref="IsOffline"/>.</summary>
     public bool IsSandbox { get; init; }
 
+    /// <summary>While this path exists, e-mail, webhooks and polls wait; null if they never do.</summary>
+    public string? HoldPath { get; init; }
+
+    /// <summary>True if the data folder was restored as a rehearsal, which is always offline.</summary>
+    public bool IsRehearsal => Rehearsal.IsMarked(DataFolder);
+
+    /// <summary>
+    /// True if the copy job has found erasures that this machine lacks. The server has to start again to repeat them.
+    /// </summary>
+    public bool HasErasuresToRepeat =>
+        Cluster is null && File.Exists(Path.Combine(DataFolder, DataFiles.MissingErasures));
+
     /// <summary>A URL with information about this installation, sent to the servers of sources.</summary>
     public Uri? ContactUrlForSources { get; init; }
 
@@ -91,7 +103,10 @@ public sealed record SiloSettings
             OutboundOptions options = new()
             {
                 AllowLoopback = SourcesAllowLoopback,
-                IsOffline = IsOffline,
+                IsOffline = IsOffline || IsRehearsal,
+
+                // In this order, because the copy job writes the erasures before it ends the hold.
+                IsHeldBack = () => Path.Exists(HoldPath) || HasErasuresToRepeat,
                 AllowsLoopbackOffline = IsSandbox,
                 InstallationUrl = PublicAddress,
             };
@@ -137,7 +152,8 @@ public static class NetworkSilo
     public static void AddNetworkSilo(this IHostApplicationBuilder builder, SiloSettings settings)
     {
         builder.Services.TryAddSingleton(ProcessClock.Current);
-        builder.Services.AddSingleton(settings).AddSingleton(settings.OutboundSettings);
+        var outbound = settings.OutboundSettings;
+        builder.Services.AddSingleton(settings).AddSingleton(outbound);
         builder.Services.AddNetworkStorage(settings.Storage).AddNetworkGrains();
         builder
             .Services.AddSingleton<KeySecrets>()
@@ -147,10 +163,10 @@ public static class NetworkSilo
             .AddSingleton<IRegistrationsSecret>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<ISealingKey>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<IWebhookSecrets>(it => it.GetRequiredService<KeySecrets>());
-        builder.Services.AddSingleton(new HearingLists([.. settings.IsOffline ? [] : settings.ConsultationListUrls]));
+        builder.Services.AddSingleton(new HearingLists([.. outbound.IsOffline ? [] : settings.ConsultationListUrls]));
         builder.Services.AddSingleton(new MailSignInOption(IsOn: !settings.IsMailSignInDisabled));
         builder.Services.AddSingleton(
-            MailServer.CreateSender(settings.IsOffline ? null : settings.SmtpSetting, settings.PublicAddress)
+            MailServer.CreateSender(outbound.IsOffline ? null : settings.SmtpSetting, settings.PublicAddress)
         );
         builder
             .Services.AddSingleton<ClusterJoinDelay>()
@@ -209,12 +225,18 @@ public static class NetworkSilo
     {
         var claim = host.Services.GetRequiredService<DatabaseClaim>();
         var stopping = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
-
-        // Orleans' services must not exist yet: a silo that has not joined five minutes after that is declared dead.
-        await PrepareStorage(host.Services, new PreparationProgress(say, progress), stopping);
+        var storage = host.Services.GetRequiredService<StorageOptions>();
         try
         {
+            FullDisk.DemandRoomToStart(storage);
+
+            // Orleans' services must not exist yet: a silo that has not joined five minutes after that is declared dead.
+            await PrepareStorage(host.Services, new PreparationProgress(say, progress), stopping);
             await StartAndWaitForShutdown(host);
+        }
+        catch (Exception error) when (FullDisk.IsCauseOf(error))
+        {
+            throw FullDisk.StartError(storage, error);
         }
         catch (OperationCanceledException) when (claim.ClaimLostToken.IsCancellationRequested)
         {

@@ -18,6 +18,12 @@ public static class DataFiles
     /// <summary>The ids of what was erased, for a restore.</summary>
     public const string Erased = "erased.log";
 
+    /// <summary>Lines of <see cref="Erased"/> that only the copy had, until the server has taken them.</summary>
+    public const string MissingErasures = "missing-erasures.log";
+
+    /// <summary>Marks a rehearsal's data folder and backups. Like the other logs, it stays through a restore.</summary>
+    public const string Rehearsal = "rehearsal.log";
+
     /// <summary>The key of the event log's hash chain.</summary>
     public const string JournalKey = "journal.key";
 
@@ -38,5 +44,5 @@ public static class DataFiles
 
     /// <summary>Files that nobody else on the machine may read, besides the database.</summary>
     public static ImmutableArray<string> PrivateFileNames { get; } =
-    [JournalKey, KeysSecret, OperatorKey, Anchors, Newest, Epoch, Erased, RestoreDue, WordPressReport];
+    [JournalKey, KeysSecret, OperatorKey, Anchors, Newest, Epoch, Erased, MissingErasures, RestoreDue, WordPressReport];
 }

@@ -18,6 +18,10 @@ internal sealed class ErasureFile(string file)
     /// <summary>All removals in the file, and their reversals.</summary>
     public IEnumerable<LoggedRemoval> ReadRemovals() => ReadLines().Select(LoggedRemoval.Parse).OfType<LoggedRemoval>();
 
+    /// <summary>The lines that have ended, because a server may be appending the last one.</summary>
+    public IEnumerable<string> ReadCompleteLines() =>
+        Exists ? File.ReadAllText(file, Encoding.Latin1).Split('\n').SkipLast(1) : [];
+
     /// <summary>Adds lines and syncs them to disk. Creates the file, also without any lines.</summary>
     public void AppendLines(IEnumerable<string> lines)
     {

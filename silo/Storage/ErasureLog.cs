@@ -77,6 +77,12 @@ internal sealed partial class ErasureLog(
 
     private async Task AppendNewEntries(CancellationToken cancellation)
     {
+        // The folder may become the real server's, which must not repeat what was only rehearsed.
+        if (Rehearsal.IsMarked(options.DataFolder))
+        {
+            return;
+        }
+
         // Also without any erasure, so that a missing file shows that somebody has left it behind.
         if (!_file.Exists)
         {

@@ -55,6 +55,7 @@ internal static class StorageServices
             .AddSingleton<Anchors>()
             .AddSingleton<SiloEpoch>()
             .AddSingleton<MissedErasures>()
+            .AddSingleton<CopiedErasures>()
             .AddSingleton<KnownJournal>()
             .AddSingleton<TextVerifier>()
             .AddSingleton<HashChainVerifier>()

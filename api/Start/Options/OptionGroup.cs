@@ -65,6 +65,8 @@ internal sealed record OptionGroup(string Title, params ImmutableArray<string> O
             nameof(StartOptions.RecordCopy),
             nameof(StartOptions.ChooseBackup),
             nameof(StartOptions.RestoreFrom),
+            nameof(StartOptions.RealServer),
+            nameof(StartOptions.Rehearsal),
             nameof(StartOptions.PlannedMove),
             nameof(StartOptions.TryRestore),
             nameof(StartOptions.ScratchDatabase),
@@ -111,6 +113,7 @@ internal sealed record OptionGroup(string Title, params ImmutableArray<string> O
             "Only for the Debian package's own jobs",
             nameof(StartOptions.RecordKeptData),
             nameof(StartOptions.PlanCopy),
+            nameof(StartOptions.HoldWhile),
             nameof(StartOptions.CountCentres),
             nameof(StartOptions.MaySkip)
         ),

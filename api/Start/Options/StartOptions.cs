@@ -152,6 +152,9 @@ internal sealed record StartOptions
     /// </summary>
     public string? PlanCopy { get; init; }
 
+    /// <summary>A path. While it exists, the server holds back e-mail, webhooks and polls.</summary>
+    public string? HoldWhile { get; init; }
+
     /// <summary>Prints the number of centres, and exits.</summary>
     public bool CountCentres { get; init; }
 
@@ -163,6 +166,16 @@ internal sealed record StartOptions
     /// database, and exits. Used by deploy/restore.sh.
     /// </summary>
     public string? RestoreFrom { get; init; }
+
+    /// <summary>
+    /// With --restore-from into an empty installation: it becomes the real server, which sends e-mail and webhooks.
+    /// </summary>
+    public bool RealServer { get; init; }
+
+    /// <summary>
+    /// With --restore-from: the installation becomes a rehearsal, which is offline at every start and is never copied.
+    /// </summary>
+    public bool Rehearsal { get; init; }
 
     /// <summary>
     /// With --restore-from: the old server has been stopped since before this backup, so staff are told of no loss.
@@ -260,7 +273,7 @@ internal sealed record StartOptions
     public bool SourcesAllowLoopback { get; init; }
 
     /// <summary>
-    /// Calls no other servers: no e-mail, sources, webhooks or subscribers. For a restored copy beside the original.
+    /// Calls no other servers: no e-mail, sources, webhooks or subscribers.
     /// </summary>
     public bool Offline { get; init; }
 
@@ -328,6 +341,7 @@ internal sealed record StartOptions
             SourcesAllowLoopback = SourcesAllowLoopback,
             IsOffline = Offline || Sandbox,
             IsSandbox = Sandbox,
+            HoldPath = HoldWhile,
             ContactUrlForSources = SourcesContact,
             PublicAddress = PublicAddress,
             SmtpSetting = Smtp,
@@ -336,6 +350,15 @@ internal sealed record StartOptions
             Cluster = Advertise is null ? null : new(IPAddress.Parse(Advertise), SiloPort, GatewayPort),
             DemoFile = Empty ? null : Demo ?? Path.Combine(AppContext.BaseDirectory, "demo", "today.json"),
             DemoLanguage = DemoLanguage,
+        };
+
+    /// <summary>The options without those that the operator has meant for one start.</summary>
+    internal StartOptions WithoutOneTimeOptions() =>
+        this with
+        {
+            Restored = false,
+            NewOperatorKey = false,
+            ImportWordpress = null,
         };
 
     /// <summary>The settings for telemetry.</summary>

@@ -45,11 +45,34 @@ public sealed partial record DutyFacts(
     /// <summary>True if something has polled the overall health check, or an operator watches in another way.</summary>
     [Id(1)]
     public bool IsWatched { get; init; }
+
+    /// <summary>Null if there is no copy job, or the operator has pasted the secret that encrypts the copy.</summary>
+    [Id(2)]
+    public UnconfirmedSecretFacts? UnconfirmedSecret { get; init; }
 }
+
+/// <summary>How backups are copied to the other machine.</summary>
+public enum CopyMode
+{
+    /// <summary>Nothing is sent.</summary>
+    NotStarted,
+
+    /// <summary>The receiver can read them.</summary>
+    Plain,
+
+    /// <summary>They can be opened only with <c>keys.secret</c>.</summary>
+    Encrypted,
+}
+
+/// <summary>What the copy job does until the operator has shown that she has saved <c>keys.secret</c>.</summary>
+/// <param name="Mode">How it copies meanwhile.</param>
+/// <param name="NeedEarlierSecret">The copied backups that only a replaced secret opens, as rsync takes them.</param>
+[GenerateSerializer, Immutable, Alias("unconfirmed-secret-facts")]
+public sealed partial record UnconfirmedSecretFacts(CopyMode Mode, ImmutableArray<string> NeedEarlierSecret);
 
 /// <summary>How a machine is behind its copy, as after a provider's snapshot was put back.</summary>
 /// <param name="Copy">The machine's subfolder of the copy, as rsync takes it.</param>
-/// <param name="LacksErasures">True if the copy records erasures that the machine has not repeated.</param>
+/// <param name="LacksErasures">True if the copy records erasures that the server does not repeat by itself.</param>
 /// <param name="NewerBackups">The names of the newer backups in the copy, newest first.</param>
 /// <param name="LastAgreed">When the machine last agreed with its copy; null if that is unknown.</param>
 [GenerateSerializer, Immutable, Alias("gone-back-facts")]
@@ -60,9 +83,13 @@ public sealed partial record GoneBackFacts(
     DateTimeOffset? LastAgreed
 )
 {
-    /// <summary>The subfolder with the newer backups, if a later restore began it; otherwise null.</summary>
+    /// <summary>The subfolder with the newer backups, if that is not the present one; otherwise null.</summary>
     [Id(0)]
     public string? LaterCopy { get; init; }
+
+    /// <summary>True if the copy's signed anchor or erasures prove that changes were lost.</summary>
+    [Id(1)]
+    public bool LacksEvents { get; init; }
 }
 
 /// <summary>The undone duties that are no troubles yet, in the first week after an upgrade.</summary>

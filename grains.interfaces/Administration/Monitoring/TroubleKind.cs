@@ -54,8 +54,11 @@ public enum TroubleKind
     /// <summary>A backup, set-aside data or a replaced database is more than 30 days old.</summary>
     DataKeptTooLong,
 
-    /// <summary>The copy on another machine has erasures or newer backups that this machine lacks.</summary>
+    /// <summary>The copy on another machine has changes, erasures or newer backups that this machine lacks.</summary>
     MachineWentBack,
+
+    /// <summary>The operator has not shown that she has saved the secret that encrypts the copy.</summary>
+    CopySecretUnconfirmed,
 }
 
 /// <summary>Ranks troubles.</summary>

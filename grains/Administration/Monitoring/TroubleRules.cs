@@ -26,6 +26,7 @@ internal static class TroubleRules
             (TroubleKind.DiskLow, status.Disk.State == DiskState.Low),
             (TroubleKind.ClockDoubted, status.Clock is { IsDoubted: true }),
             (TroubleKind.MachineWentBack, database?.Duties?.GoneBack is not null),
+            (TroubleKind.CopySecretUnconfirmed, database?.Duties?.UnconfirmedSecret is not null),
             (TroubleKind.BackupMissing, hasNoBackup && !isNew),
             (TroubleKind.BackupOld, database?.Backups == BackupState.Old),
             (TroubleKind.BackupCopyOld, copyAge?.Duration() > maxTimeWithoutCopy),

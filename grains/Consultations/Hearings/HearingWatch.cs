@@ -41,6 +41,8 @@ internal sealed partial class HearingWatch(
     /// <summary>The reminder polls often enough.</summary>
     protected override TimeSpan? TimerPeriod => null;
 
+    protected override bool CallsOtherServers => true;
+
     public Task<ImmutableArray<HearingFailure>> Failures(CancellationToken cancellation) =>
         Task.FromResult(fetcher.Failures);
 

@@ -26,6 +26,8 @@ internal sealed class Mailer(
     /// <summary>The reminder polls often enough.</summary>
     protected override TimeSpan? TimerPeriod => null;
 
+    protected override bool CallsOtherServers => true;
+
     public Task LookNow(CancellationToken cancellation)
     {
         _isAsked = true;

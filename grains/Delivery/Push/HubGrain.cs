@@ -25,6 +25,8 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
     private string? _gateway;
     private long _renewed;
 
+    protected override bool CallsOtherServers => true;
+
     public async Task<ImmutableArray<DueTopic>> Due(string gateway, CancellationToken cancellation)
     {
         if (_gateway != gateway && _gateway is not null && Clock.GetElapsedTime(_renewed) < turn)
@@ -34,7 +36,7 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
 
         _gateway = gateway;
         _renewed = Clock.GetTimestamp();
-        return await subscriptions.DueTopics(MaxTopics, cancellation);
+        return IsHeldBack ? [] : await subscriptions.DueTopics(MaxTopics, cancellation);
     }
 
     /// <summary>Never throws, because the next pass tries again.</summary>

@@ -49,6 +49,8 @@ internal sealed partial class DispatcherGrain(
 
     protected override TimeSpan? TimerPeriod => TimeSpan.FromSeconds(1);
 
+    protected override bool CallsOtherServers => true;
+
     /// <summary>Never throws, because the next pass tries again.</summary>
     protected override async Task Poll(CancellationToken cancellation)
     {

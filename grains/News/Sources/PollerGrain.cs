@@ -18,6 +18,8 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
     private readonly HashSet<string> _reading = [];
     private bool _isPolling;
 
+    protected override bool CallsOtherServers => true;
+
     /// <summary>
     /// Never throws, because the next round tries again. Slow sources do not delay others that become due.
     /// </summary>

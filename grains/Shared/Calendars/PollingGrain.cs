@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Shared.Outbound;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Shared.Calendars;
@@ -29,6 +30,12 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
 
     /// <summary>The interval of the timer; null for none.</summary>
     protected virtual TimeSpan? TimerPeriod => PollInterval;
+
+    /// <summary>True if a pass sends e-mail or calls other servers, so that it waits while those are held back.</summary>
+    protected virtual bool CallsOtherServers => false;
+
+    protected bool IsHeldBack =>
+        CallsOtherServers && ServiceProvider.GetRequiredService<OutboundOptions>().IsHeldBack();
 
     /// <summary>Set by the start and by each reminder. A grain that does more in those passes resets it.</summary>
     protected bool IsRoundDue { get; set; }
@@ -73,7 +80,7 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
         if (TimerPeriod is { } rest)
         {
             _timer ??= this.RegisterGrainTimer(
-                Poll,
+                PollUnlessHeldBack,
                 new GrainTimerCreationOptions()
                 {
                     DueTime = TimeSpan.Zero,
@@ -85,9 +92,12 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
         }
         else if (_polling.IsCompleted)
         {
-            _polling = Poll(CancellationToken.None);
+            _polling = PollUnlessHeldBack(CancellationToken.None);
         }
 
         return _polling;
     }
+
+    private Task PollUnlessHeldBack(CancellationToken cancellation) =>
+        IsHeldBack ? Task.CompletedTask : Poll(cancellation);
 }

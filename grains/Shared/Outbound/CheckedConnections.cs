@@ -72,6 +72,12 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
 
     private async Task<Stream> ConnectToAllowedAddress(DnsEndPoint to, CancellationToken cancellation)
     {
+        // Work in the background waits by itself. This stops what staff start by hand.
+        if (options.IsHeldBack())
+        {
+            throw new AddressRefusedException(isOffline: true);
+        }
+
         var named = await AddressesOf(to.Host, cancellation);
         IPAddress[] addresses = [.. named.Where(IsAllowed)];
         if (addresses.Length == 0)
@@ -97,6 +103,6 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
 internal sealed class AddressRefusedException(bool isOffline)
     : IOException(isOffline ? "the server is offline" : "the address is not public")
 {
-    /// <summary>True if the server was started with <c>--offline</c>, whatever the address.</summary>
+    /// <summary>True if the server is offline or holds back its calls, whatever the address.</summary>
     public bool IsOffline => isOffline;
 }

@@ -9,6 +9,9 @@ internal sealed record OutboundOptions
     /// <summary>True to call no servers, for a copy of an installation that runs beside it.</summary>
     public bool IsOffline { get; init; }
 
+    /// <summary>True while nothing may go out, because the machine may have gone back in time.</summary>
+    public Func<bool> IsHeldBack { get; init; } = () => false;
+
     /// <summary>
     /// True to call servers on this machine also when <see cref="IsOffline"/>, by IP address or as localhost.
     /// </summary>

@@ -35,6 +35,12 @@ internal sealed class BackupChooser(string dataFolder, IDatabaseCopy database, T
             return null;
         }
 
+        if (!isTrial)
+        {
+            // The real server may follow a rehearsal on the same machine. A rehearsal's backup has to be named.
+            backups = [.. backups.Where(it => !Rehearsal.IsMarked(it.FullName))];
+        }
+
         var candidates = backups.Select(BackupCandidate.TryRead).OfType<BackupCandidate>().ToList();
         var lineage = await ReadLineage(candidates);
         foreach (var backup in backups)

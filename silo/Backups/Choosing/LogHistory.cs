@@ -43,7 +43,8 @@ internal sealed class LogHistory(string? firstAnchor, IReadOnlyList<PastRestore>
         }
     }
 
-    private static PastRestore? ParseRestore(string line)
+    /// <summary>Null for the line of an ordinary anchor.</summary>
+    public static PastRestore? ParseRestore(string line)
     {
         if (line.Split(' ') is not [var positionText, _, var timeText, "restored", ..])
         {

@@ -15,19 +15,35 @@ internal static partial class CopiedFiles
         BackupRetention.UpgradeMarker,
     ];
 
+    /// <summary>The files with people's names and texts. The others have only ids, hashes and times.</summary>
+    public static ImmutableArray<string> NamesToEncrypt { get; } =
+    [DataFiles.Sqlite, BackupFiles.Postgres, BackupFiles.PostgresFiles];
+
+    /// <summary>Reads a name such as <c>network.db.3fa9c2d1.age</c>; null if the file is not encrypted.</summary>
+    public static (string Name, string Key)? ParseEncryptedName(string name) =>
+        EncryptedNamePattern().Match(name) is { Success: true, Groups: var parts }
+            ? (parts["name"].Value, parts["key"].Value)
+            : null;
+
     /// <summary>The patterns with which rsync deletes a backup's files, and the folders that become empty.</summary>
     public static IEnumerable<string> DeletionPatterns(string backup)
     {
         var parts = backup.Split('/');
         var folders = parts.Select((_, index) => $"/{string.Join('/', parts[..(index + 1)])}/");
         var files = Names.Select(it => $"/{backup}/{it}");
-        return folders.Concat(files).Select(EscapeWildcards);
+        var encrypted = NamesToEncrypt.Select(it => $"/{Escape(backup)}/{it}.*.age");
+        return folders.Concat(files).Select(EscapeWildcards).Concat(encrypted);
     }
 
     /// <summary>For rsync, a backslash is an ordinary character in a pattern without wildcards.</summary>
     private static string EscapeWildcards(string path) =>
-        path.AsSpan().ContainsAny('*', '?', '[') ? SpecialCharacterPattern().Replace(path, @"\$0") : path;
+        path.AsSpan().ContainsAny('*', '?', '[') ? Escape(path) : path;
+
+    private static string Escape(string path) => SpecialCharacterPattern().Replace(path, @"\$0");
 
     [GeneratedRegex(@"[*?\[\\]", RegexOptions.CultureInvariant)]
     private static partial Regex SpecialCharacterPattern();
+
+    [GeneratedRegex("^(?<name>.+)[.](?<key>[0-9a-f]{8})[.]age$", RegexOptions.CultureInvariant)]
+    private static partial Regex EncryptedNamePattern();
 }

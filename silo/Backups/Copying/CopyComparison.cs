@@ -12,7 +12,7 @@ namespace NetworkBackend.Silo.Backups.Copying;
 /// <param name="Here">The machine's backups, oldest first.</param>
 /// <param name="Received">The backups in the subfolder.</param>
 /// <param name="Memory">What the last run knew; null at the first run.</param>
-/// <param name="HasUnknownErasures">True if the receiver has an erasure that the machine lacks.</param>
+/// <param name="HasUnknownErasures">True if the receiver has an erasure that the server does not repeat by itself.</param>
 internal sealed record CopyComparison(
     string Copy,
     ImmutableArray<LocalBackup> Here,
@@ -29,6 +29,11 @@ internal sealed record CopyComparison(
     /// <inheritdoc cref="CopyReport.ListLaterCopies" path="/summary"/>
     public ImmutableArray<ReceivedCopy> LaterCopies { get; init; } = [];
 
+    /// <summary>True if the machine lacks a signed anchor or erasure of the copy.</summary>
+    public bool IsBehind { get; init; }
+
+    private bool LacksEvents => IsBehind || Memory is { LacksEvents: true };
+
     private bool LacksErasures => HasUnknownErasures || Memory is { LacksErasures: true };
 
     private IEnumerable<ReceivedBackup> GoneHere => Received.ExceptBy(Here.Select(it => it.Name), it => it.Name);
@@ -42,13 +47,13 @@ internal sealed record CopyComparison(
             var unknown = ListNewestFirst(later.Backups.ExceptBy(history, it => it.Name));
             if (!unknown.IsEmpty)
             {
-                return new(Copy, LacksErasures, unknown, Memory?.LastAgreed) { LaterCopy = later.Copy };
+                return FactsWith(unknown) with { LaterCopy = later.Copy };
             }
         }
 
         var newestHere = LastIndexOfAny(history, Here);
         var names = ListNewestFirst(GoneHere.Where(IsNewer));
-        return LacksErasures || !names.IsEmpty ? new(Copy, LacksErasures, names, Memory?.LastAgreed) : null;
+        return LacksEvents || LacksErasures || !names.IsEmpty ? FactsWith(names) : null;
 
         // The operator is told to delete the backups that she has named, also the newest.
         bool IsNewer(ReceivedBackup backup) =>
@@ -74,8 +79,14 @@ internal sealed record CopyComparison(
     public CopyMemory ToMemory(DateTimeOffset now)
     {
         var lastAgreed = FindGoneBack() is null ? now : Memory?.LastAgreed;
-        return new(Copy, [.. ListHistory().TakeLast(MaxRemembered)], LacksErasures, lastAgreed);
+        return new(Copy, [.. ListHistory().TakeLast(MaxRemembered)], LacksErasures, lastAgreed)
+        {
+            LacksEvents = LacksEvents,
+        };
     }
+
+    private GoneBackFacts FactsWith(ImmutableArray<string> newerBackups) =>
+        new(Copy, LacksErasures, newerBackups, Memory?.LastAgreed) { LacksEvents = LacksEvents };
 
     /// <summary>The names of those that have a manifest.</summary>
     private static ImmutableArray<string> ListNewestFirst(IEnumerable<ReceivedBackup> backups) =>

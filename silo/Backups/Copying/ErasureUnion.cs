@@ -1,33 +1,28 @@
-using System.Text;
-
 namespace NetworkBackend.Silo.Backups.Copying;
 
-/// <summary>The union of the machine's <c>erased.log</c> and the receiver's.</summary>
-/// <param name="Lines">The receiver's lines, followed by the new ones.</param>
-/// <param name="HasUnknownLines">True if the receiver has a line that the machine lacks.</param>
-internal sealed record ErasureUnion(ImmutableArray<string> Lines, bool HasUnknownLines)
+/// <summary>The union of the machine's <c>erased.log</c> and those of its installation at the receiver.</summary>
+/// <param name="Trusted">The receiver's signed lines, followed by the machine's new ones.</param>
+/// <param name="Missing">The signed lines that the machine lacks.</param>
+/// <param name="Unsigned">The other lines that it lacks. They are kept, but never signed or repeated.</param>
+internal sealed record ErasureUnion(
+    ImmutableArray<string> Trusted,
+    ImmutableArray<string> Missing,
+    ImmutableArray<string> Unsigned
+)
 {
-    public static ErasureUnion Read(string file, ImmutableArray<string> received)
+    /// <summary>The receiver's next <c>erased.log</c>.</summary>
+    public IEnumerable<string> Lines => Trusted.Concat(Unsigned);
+
+    public static ErasureUnion Of(MachineHistory machine, IReadOnlyList<ReceivedLog> received)
     {
-        // The server may be appending, so the last line counts only once it has ended.
-        var here = ReadShared(file).Split('\n');
-        var complete = here.SkipLast(1).Where(IsText);
-        var copied = received.Where(IsText).ToList();
-        return new([.. copied.Union(complete)], copied.Except(here).Any());
+        // The present subfolder's lines stay first, so that its last signature holds until the next has arrived.
+        var presentFirst = received.OrderBy(it => it.Subfolder != machine.Subfolder);
+        var signed = presentFirst.SelectMany(it => it.SignedLines).ToList();
+        ImmutableArray<string> trusted = [.. signed.Union(machine.Erasures.Where(IsText))];
+        var unsigned = received.SelectMany(it => it.Lines).Where(IsText).Except(trusted);
+        return new(trusted, [.. signed.Except(machine.Erasures)], [.. unsigned]);
     }
 
     /// <summary>A power cut can leave other bytes, which would not survive the way through the job.</summary>
     private static bool IsText(string line) => line.Length > 0 && line.All(it => char.IsBetween(it, ' ', '~'));
-
-    private static string ReadShared(string file)
-    {
-        if (!File.Exists(file))
-        {
-            return "";
-        }
-
-        using FileStream stream = new(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        using StreamReader reader = new(stream, Encoding.Latin1);
-        return reader.ReadToEnd();
-    }
 }

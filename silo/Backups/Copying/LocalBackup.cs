@@ -50,6 +50,7 @@ internal sealed record LocalBackup(string Name, DateTimeOffset Made, bool IsInta
         static bool IsListable(DirectoryInfo subfolder) =>
             subfolder.LinkTarget is null
             && !BackupFolders.IsUnfinished(subfolder)
+            && !Rehearsal.IsMarked(subfolder.FullName)
             && !subfolder.Name.Any(char.IsControl);
     }
 
@@ -60,7 +61,7 @@ internal sealed record LocalBackup(string Name, DateTimeOffset Made, bool IsInta
         var manifest = Manifest.Read(backup.FullName);
         var files = CopiedFiles.Names.Select(it => new FileInfo(Path.Combine(backup.FullName, it)));
         var expected = files.Where(it => it.Exists || manifest.Files.ContainsKey(it.Name));
-        var changed = expected.Where(it => !it.Exists || copy?.Files.GetValueOrDefault(it.Name) != FileStamp.Of(it));
+        var changed = expected.Where(it => !it.Exists || copy?.HasWhole(it) != true);
         ImmutableArray<string> names = [.. changed.Select(it => it.Name)];
         if (!names.IsEmpty)
         {

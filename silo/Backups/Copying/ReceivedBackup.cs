@@ -24,6 +24,19 @@ internal sealed record ReceivedBackup(string Name, ImmutableDictionary<string, F
     public DateTimeOffset LastWritten => Files.Values.Max(it => it.Written);
 
     public DateTimeOffset Made => BackupOrder.TimeFromName(Name) ?? LastWritten;
+
+    /// <summary>The ids of the keys that its files are encrypted with; empty for a plain backup.</summary>
+    public IEnumerable<string> Keys =>
+        Files.Keys.Select(it => CopiedFiles.ParseEncryptedName(it)?.Key).OfType<string>();
+
+    /// <summary>True if it has all of the file, plain or encrypted. rsync sets a file's time last.</summary>
+    public bool HasWhole(FileInfo file)
+    {
+        var stamp = FileStamp.Of(file);
+        var encrypted = Files.Where(it => CopiedFiles.ParseEncryptedName(it.Key)?.Name == file.Name);
+        return Files.GetValueOrDefault(file.Name) == stamp
+            || encrypted.Any(it => it.Value.Written == stamp.Written && it.Value.Size > stamp.Size);
+    }
 }
 
 /// <summary>A subfolder at the receiver.</summary>

@@ -50,7 +50,7 @@ internal sealed partial class ReceiverListing(IReadOnlyDictionary<string, FileSt
         {
             var subfolder = backup.Name.Split('/')[0];
             var hasData = backup.Files.Keys.Any(it => it != DataFiles.Erased && CopiedFiles.Names.Contains(it));
-            if (subfolder == ownSubfolder || !hasData)
+            if (subfolder == ownSubfolder || !(hasData || backup.Keys.Any()))
             {
                 continue;
             }

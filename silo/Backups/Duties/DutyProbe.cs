@@ -37,7 +37,8 @@ internal static class DutyProbe
             AreSecretsStored: storedSecrets.Any()
         )
         {
-            GoneBack = await GoneBackRows.Read(database, now, cancellation),
+            GoneBack = await CopyFindings.GoneBack.Read(database, now, cancellation),
+            UnconfirmedSecret = await CopyFindings.UnconfirmedSecret.Read(database, now, cancellation),
             IsWatched = watchers.Any(),
         };
 

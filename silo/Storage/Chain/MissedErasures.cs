@@ -16,8 +16,7 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
         }
 
         var path = Path.Combine(options.DataFolder, DataFiles.Erased);
-        ErasureFile file = new(path);
-        if (await DatabaseLacksErasure(file, cancellation) || await DatabaseLacksRemoval(file, cancellation))
+        if (await DatabaseLacksAnyOf(new(path), cancellation))
         {
             throw new StartRefusedException(
                 $"The restore has missed erasures or revocations that '{path}' lists, so that data is back. "
@@ -26,6 +25,9 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
             );
         }
     }
+
+    public async Task<bool> DatabaseLacksAnyOf(ErasureFile file, CancellationToken cancellation) =>
+        await DatabaseLacksErasure(file, cancellation) || await DatabaseLacksRemoval(file, cancellation);
 
     private async Task<bool> DatabaseLacksErasure(ErasureFile file, CancellationToken cancellation)
     {

@@ -17,6 +17,7 @@ internal sealed class RestoreDetector(
     RestoreDueFile due,
     RestoreErasures erasures,
     MissedErasures missed,
+    CopiedErasures copied,
     RestoreRecord record,
     TimeProvider clock
 )
@@ -26,35 +27,28 @@ internal sealed class RestoreDetector(
 
     /// <summary>
     /// After a declared restore, erases again what was erased since the copy was made, and begins a new epoch.
-    /// Otherwise checks that the event log is the known one.
+    /// Otherwise checks that the event log is the known one, and repeats the erasures that only the copy had.
     /// </summary>
     /// <exception cref="StartRefusedException">The event log differs, and no restore was declared.</exception>
     public async Task BeginEpochOrVerify(CancellationToken cancellation)
     {
+        await Rehearsal.DemandFolderIsMarkedLikeDatabase(options, database, cancellation);
         if (await due.IsFirstStartAfterRestore(cancellation) || options.WasRestored)
         {
-            // The files are written last. If the process dies before that, the next start repeats these steps.
-            await erasures.EraseAgain(cancellation);
-            if (options.WasRestored || !due.IsForKeyReplacementOnly)
-            {
-                var isPlannedMove = due.IsForPlannedMove && !options.WasRestored;
-                await record.RecordLossAndDueRemovals(isPlannedMove, cancellation);
-            }
-            else if (await LostCommitsMarker.IsMarked(database, cancellation))
-            {
-                throw new StartRefusedException(LostCommitsMarker.Sentence);
-            }
-
-            var epoch = await RaiseEpoch();
-            FailurePoint.TriggerIfSelected("restore-raised");
-            await claim.KnownJournalState.AcceptAfterRestore(epoch, cancellation);
-            due.Delete();
+            await copied.MergeIntoLog(cancellation);
+            await AcceptDeclaredRestore(cancellation);
         }
         else
         {
             await due.DemandEpochBegun(cancellation);
             await missed.ThrowIfAnyMissed(cancellation);
             await claim.KnownJournalState.VerifyAtStart(cancellation);
+        }
+
+        // In a cluster, the other silos would keep in memory what this erases.
+        if (options.IsSingleProcess)
+        {
+            await RepeatCopiedErasures(cancellation);
         }
 
         await record.LoadLastRestore(cancellation);
@@ -73,11 +67,58 @@ internal sealed class RestoreDetector(
         }
     }
 
+    /// <summary>The files are written last. If the process dies before that, the next start repeats these steps.</summary>
+    private async Task AcceptDeclaredRestore(CancellationToken cancellation)
+    {
+        List<Statement> endings =
+        [
+            RestoreDueFile.MarkEpochBegunStatement,
+            LostCommitsMarker.ClearMarkStatement(claim.HolderName),
+            CopyFindings.GoneBack.ClearAllStatement,
+            InstallationTimes.ClearStatement(ServerTroubleTasks.UrgentSince),
+        ];
+        await erasures.EraseAgain(cancellation);
+        if (options.WasRestored || !due.IsForKeyReplacementOnly)
+        {
+            var isPlannedMove = due.IsForPlannedMove && !options.WasRestored;
+            await record.RecordLossAndDueRemovals(isPlannedMove, cancellation);
+            endings.Add(CopiedErasures.MarkRepeatedStatement);
+        }
+        else if (await LostCommitsMarker.IsMarked(database, cancellation))
+        {
+            throw new StartRefusedException(LostCommitsMarker.Sentence);
+        }
+
+        var epoch = await RaiseEpoch([.. endings]);
+        FailurePoint.TriggerIfSelected("restore-raised");
+        await claim.KnownJournalState.AcceptAfterRestore(epoch, cancellation);
+        due.Delete();
+    }
+
+    /// <summary>
+    /// Has the effects of a restore, but is not the operator's: the anchors go on, and the trouble stays until she has
+    /// chosen between this data and a newer backup.
+    /// </summary>
+    private async Task RepeatCopiedErasures(CancellationToken cancellation)
+    {
+        await copied.MergeIntoLog(cancellation);
+        FailurePoint.TriggerIfSelected("restore-erasures-merged");
+        if (!await copied.IsRepeatDue(cancellation))
+        {
+            return;
+        }
+
+        await erasures.EraseAgain(cancellation);
+        await record.RecordLossAndDueRemovals(isPlannedMove: false, cancellation);
+        await RaiseEpoch([CopiedErasures.MarkRepeatedStatement]);
+    }
+
     /// <summary>
     /// An epoch is the second in which it began. A counter could repeat: the copy may be older than another restore,
     /// whose epoch it does not know.
     /// </summary>
-    private Task<long> RaiseEpoch() =>
+    /// <param name="endings">Executed in the same transaction.</param>
+    private Task<long> RaiseEpoch(Statement[] endings) =>
         database.RunInTransaction(async session =>
         {
             var rows = await session.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row =>
@@ -91,12 +132,7 @@ internal sealed class RestoreDetector(
             await session.Execute(
                 $"UPDATE installation SET value = {epoch.ToString(CultureInfo.InvariantCulture)} WHERE name = {"epoch"}"
             );
-            await session.Execute([
-                RestoreDueFile.MarkEpochBegunStatement,
-                LostCommitsMarker.ClearMarkStatement(claim.HolderName),
-                GoneBackRows.ClearAllStatement,
-                InstallationTimes.ClearStatement(ServerTroubleTasks.UrgentSince),
-            ]);
+            await session.Execute(endings);
             await session.Commit();
             return epoch;
         });

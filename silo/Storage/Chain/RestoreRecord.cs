@@ -52,7 +52,7 @@ internal sealed class RestoreRecord(
         if (!await ContinuesEarlierRestore(now, cancellation))
         {
             // A machine that went back to a snapshot has run since, so its last trusted time is after the loss.
-            var goneBack = await GoneBackRows.Read(database, now, cancellation);
+            var goneBack = await CopyFindings.GoneBack.Read(database, now, cancellation);
             var known = goneBack?.LastAgreed ?? await ClockWatch.ReadLastTrustedTime(readModel, cancellation);
             await ExecuteAndCommit([
                 InstallationTimes.SetStatement(LostFrom, known < now ? known.Value : now),

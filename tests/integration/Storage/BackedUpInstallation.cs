@@ -1,5 +1,6 @@
 using NetworkBackend.Silo.Backups;
 using NetworkBackend.Silo.Backups.Choosing;
+using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 
@@ -56,7 +57,7 @@ internal sealed class BackedUpInstallation(FreshDatabase database, string folder
         }
 
         Restoration restoration = new(database.Options, Copy, Secrets);
-        await restoration.Run(Path.Combine(folder, name), isKeyLost: false, _ => { }, default);
+        await restoration.Run(new(Path.Combine(folder, name), RestorePurpose.RealServer), _ => { }, default);
         await using var started = await OpenStorage.Open(database);
     }
 

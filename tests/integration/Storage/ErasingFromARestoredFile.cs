@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.Data.Sqlite;
 using NetworkBackend.Silo.Backups;
+using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Tests.Storage;
@@ -39,7 +40,7 @@ public class ErasingFromARestoredFile
         Secrets secrets = new(restored.DataFolder, restored.JournalKey, keysSecret: null);
         Restoration restoration = new(restored, new SqliteCopy(restored, secrets), secrets);
 
-        await restoration.Run(backup, isKeyLost: false, say: _ => { }, default);
+        await restoration.Run(new(backup, RestorePurpose.RealServer), say: _ => { }, default);
         Assert.Contains(Name, ContentOf(restored.DataFolder), StringComparison.Ordinal);
         Execute(
             restored.DataFolder,

@@ -32,11 +32,11 @@ public class LosingTheDiskWithTheKey
         var settings = Settings(found);
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            BackupCommands.Restore(settings, backup, isKeyLost: false, _ => { })
+            BackupCommands.Restore(settings, new(backup, RestorePurpose.RealServer), _ => { })
         );
         Assert.Contains("add --replace-journal-key", refused.Message, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(found.Folder));
-        await BackupCommands.Restore(settings, backup, isKeyLost: true, _ => { });
+        await BackupCommands.Restore(settings, new(backup, RestorePurpose.RealServer) { IsKeyLost = true }, _ => { });
         Assert.True(await NetworkSilo.ReplaceJournalKeyIfLost(settings, _ => { }, (_, _) => { }));
 
         await using var after = await OpenStorage.Open(settings.Storage);
@@ -83,12 +83,12 @@ public class LosingTheDiskWithTheKey
         Assert.True(File.Exists(Path.Combine(settings.DataFolder, DataFiles.Sqlite)));
 
         await File.WriteAllTextAsync(Path.Combine(settings.DataFolder, DataFiles.JournalKey), key);
-        await BackupCommands.Restore(settings, backup, isKeyLost: false, _ => { });
+        await BackupCommands.Restore(settings, new(backup, RestorePurpose.RealServer), _ => { });
 
         await using var after = await OpenStorage.Open(settings.Storage);
         Assert.Single(await after.Read("update/u:1"));
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            BackupCommands.Restore(settings, backup, isKeyLost: false, _ => { })
+            BackupCommands.Restore(settings, new(backup, RestorePurpose.RealServer), _ => { })
         );
         Assert.Contains("contains 'network.db", refused.Message, StringComparison.Ordinal);
     }

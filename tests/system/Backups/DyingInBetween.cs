@@ -21,7 +21,7 @@ public class DyingInBetween
         var left = Assert.Single(Directory.GetFileSystemEntries(Path.GetDirectoryName(backup)!));
         await using var other = await Installation.Nonexistent(kind);
         other.TakeSecrets(home);
-        var (code, said) = await other.RunCommand("--restore-from", left);
+        var (code, said) = await other.RunCommand("--real-server", "--restore-from", left);
         Assert.Equal(1, code);
         Assert.Contains("is not a complete backup", said, StringComparison.Ordinal);
         Assert.Equal(0, (await home.RunCommand("--backup-to", backup)).Code);
@@ -36,13 +36,16 @@ public class DyingInBetween
         Assert.Equal(0, (await home.RunCommand("--backup-to", backup, "--with-secrets")).Code);
         await using var other = await Installation.Nonexistent(kind);
 
-        Assert.Equal(137, (await other.RunUntilKilled("restore-settled", "--restore-from", backup)).Code);
+        Assert.Equal(
+            137,
+            (await other.RunUntilKilled("restore-settled", "--real-server", "--restore-from", backup)).Code
+        );
 
         var (code, said) = await other.RunCommand("--port", "0");
         Assert.Equal(1, code);
         Assert.Contains("contains an incomplete restore", said, StringComparison.Ordinal);
         await other.Drop();
-        (code, said) = await other.RunCommand("--restore-from", backup);
+        (code, said) = await other.RunCommand("--real-server", "--restore-from", backup);
         Assert.True(code == 0, said);
         await using var restored = await other.Start();
         Assert.Equal(HttpStatusCode.OK, (await restored.Client.GetAsync("/v1/centres/kbt")).StatusCode);
@@ -56,7 +59,7 @@ public class DyingInBetween
         var backup = Path.Combine(Databases.CreateFolder(), "backup");
         Assert.Equal(0, (await home.RunCommand("--backup-to", backup, "--with-secrets")).Code);
         await using var other = await Installation.Nonexistent(kind);
-        Assert.Equal(0, (await other.RunCommand("--restore-from", backup)).Code);
+        Assert.Equal(0, (await other.RunCommand("--real-server", "--restore-from", backup)).Code);
 
         Assert.Equal(137, (await other.RunUntilKilled("restore-raised", "--port", "0", "--empty")).Code);
 
@@ -82,7 +85,7 @@ public class DyingInBetween
         await File.WriteAllTextAsync(Path.Combine(other.Folder, "journal.key.part"), "00");
         await File.WriteAllTextAsync(Path.Combine(other.Folder, "restored.due.part"), "");
 
-        var (code, said) = await other.RunCommand("--restore-from", backup);
+        var (code, said) = await other.RunCommand("--real-server", "--restore-from", backup);
 
         Assert.True(code == 0, said);
     }

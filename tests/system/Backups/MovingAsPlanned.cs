@@ -63,7 +63,7 @@ public class MovingAsPlanned
     private static void CopyErasures(Installation from, Installation to) =>
         File.Copy(Path.Combine(from.Folder, "erased.log"), Path.Combine(to.Folder, "erased.log"), overwrite: true);
 
-    private static async Task<Uri> CreateCentreWithKey(Installation installation)
+    internal static async Task<Uri> CreateCentreWithKey(Installation installation)
     {
         await using var server = await installation.Start();
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
@@ -78,7 +78,7 @@ public class MovingAsPlanned
         return issued.Headers.Location!;
     }
 
-    private static async Task Revoke(Installation installation, Uri key)
+    internal static async Task Revoke(Installation installation, Uri key)
     {
         await using var server = await installation.Start();
         using var revoked = await server.Operator.DeleteAsync(key);

@@ -22,6 +22,7 @@ public class RefusingABackup
         await AssertRefused(
             home,
             kind == DatabaseKind.Sqlite ? "contains 'network.db" : "This database has tables",
+            "--real-server",
             "--restore-from",
             backup
         );
@@ -44,6 +45,7 @@ public class RefusingABackup
             await AssertRefused(
                 other,
                 $"The file {Path.GetFileName(file)} in the backup '{backup}' was changed or damaged",
+                "--real-server",
                 "--restore-from",
                 backup
             );
@@ -51,9 +53,9 @@ public class RefusingABackup
         }
 
         File.Delete(Path.Combine(backup, "keys.secret"));
-        await AssertRefused(other, "The file keys.secret is missing", "--restore-from", backup);
+        await AssertRefused(other, "The file keys.secret is missing", "--real-server", "--restore-from", backup);
         File.Delete(Path.Combine(backup, "manifest.json"));
-        await AssertRefused(other, "is not a complete backup", "--restore-from", backup);
+        await AssertRefused(other, "is not a complete backup", "--real-server", "--restore-from", backup);
     }
 
     [Theory, MemberData(nameof(Kinds))]
@@ -90,7 +92,7 @@ public class RefusingABackup
         }
 
         await using var other = await Installation.Nonexistent(kind);
-        var (restored, told) = await other.RunCommand("--restore-from", backup);
+        var (restored, told) = await other.RunCommand("--real-server", "--restore-from", backup);
         Assert.Equal(1, restored);
         Assert.Contains("The event log is not intact in centre/o:kbt at version 1", told, StringComparison.Ordinal);
         Assert.Contains("drop the database", told, StringComparison.Ordinal);
@@ -106,6 +108,7 @@ public class RefusingABackup
         await AssertRefused(
             other,
             "The backup does not contain the secrets: put journal.key and keys.secret into",
+            "--real-server",
             "--restore-from",
             backup
         );
@@ -121,6 +124,7 @@ public class RefusingABackup
                 kind == DatabaseKind.Sqlite
                     ? "This is a backup of an SQLite file"
                     : "This is a backup of a PostgreSQL database",
+                "--real-server",
                 "--restore-from",
                 backup
             );
@@ -137,12 +141,13 @@ public class RefusingABackup
         await AssertRefused(
             other,
             "This database has tables, and a restore overwrites nothing",
+            "--real-server",
             "--restore-from",
             backup
         );
 
         await Databases.Administer(other.Connection!, "DROP TABLE mine");
-        var (code, said) = await other.RunCommand("--restore-from", backup);
+        var (code, said) = await other.RunCommand("--real-server", "--restore-from", backup);
         Assert.True(code == 0, said);
     }
 
@@ -158,7 +163,13 @@ public class RefusingABackup
         Installation beside = new(DatabaseKind.Postgres, home.Folder, drill.Connection);
         await using (var server = await home.Start())
         {
-            await AssertRefused(beside, "Another server uses the data folder", "--restore-from", backup);
+            await AssertRefused(
+                beside,
+                "Another server uses the data folder",
+                "--real-server",
+                "--restore-from",
+                backup
+            );
             Assert.Equal(0, await server.Stop());
         }
 

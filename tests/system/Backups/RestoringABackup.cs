@@ -47,7 +47,14 @@ public class RestoringABackup
             new FileInfo(Path.Combine(backup, "anchors.log")).Length
                 < new FileInfo(Path.Combine(other.Folder, "anchors.log")).Length
         );
-        var (restored, told) = await other.RunScript("restore.sh", "--from", backup, "--data", other.Folder);
+        var (restored, told) = await other.RunScript(
+            "restore.sh",
+            "--real-server",
+            "--from",
+            backup,
+            "--data",
+            other.Folder
+        );
         Assert.True(restored == 0, told);
         Assert.Contains("The event log is intact: ", told, StringComparison.Ordinal);
         Assert.Equal(0, (await other.RunCommand("--verify")).Code);
@@ -91,7 +98,7 @@ public class RestoringABackup
                     || File.GetUnixFileMode(file) == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
             )
         );
-        var (code, said) = await other.RunCommand("--restore-from", backup);
+        var (code, said) = await other.RunCommand("--real-server", "--restore-from", backup);
 
         Assert.True(code == 0, said);
         await using var restored = await other.Start();

@@ -1,5 +1,6 @@
 using System.Net;
 using NetworkBackend.Silo.Backups;
+using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Start;
 
@@ -61,8 +62,7 @@ public class RestoringAnother
         };
 
         await new Restoration(options, new PostgresCopy(options), new(target.Folder, null, null)).Run(
-            backup,
-            isKeyLost: false,
+            new(backup, RestorePurpose.RealServer),
             _ => { },
             CancellationToken.None
         );
@@ -115,7 +115,7 @@ public class RestoringAnother
 
     private static async Task Restore(Installation target, string backup)
     {
-        var (code, said) = await target.RunCommand("--restore-from", backup);
+        var (code, said) = await target.RunCommand("--real-server", "--restore-from", backup);
         Assert.True(code == 0, said);
     }
 

@@ -23,7 +23,7 @@ public class RestoringWithAnOrdinaryRole
         var backup = Path.Combine(Databases.CreateFolder(), "backup");
         Assert.Equal(0, (await from.RunCommand("--backup-to", backup, "--with-secrets")).Code);
 
-        var (code, said) = await to.RunCommand("--restore-from", backup);
+        var (code, said) = await to.RunCommand("--real-server", "--restore-from", backup);
 
         Assert.True(code == 0, said);
         Assert.Contains(

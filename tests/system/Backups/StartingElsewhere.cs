@@ -23,7 +23,7 @@ public class StartingElsewhere
         var backup = Path.Combine(Databases.CreateFolder(), "backup");
         Assert.Equal(0, (await home.RunCommand("--backup-to", backup, "--with-secrets")).Code);
         await using var restored = await Installation.Nonexistent(DatabaseKind.Postgres);
-        Assert.Equal(0, (await restored.RunCommand("--restore-from", backup)).Code);
+        Assert.Equal(0, (await restored.RunCommand("--real-server", "--restore-from", backup)).Code);
         await using var elsewhere = Beside(restored, home);
 
         var (code, said) = await elsewhere.RunCommand("--port", "0", "--empty");
@@ -57,7 +57,7 @@ public class StartingElsewhere
         var backup = Path.Combine(Databases.CreateFolder(), "backup");
         Assert.Equal(0, (await home.RunCommand("--backup-to", backup, "--with-secrets")).Code);
         await using var restored = await Installation.Nonexistent(DatabaseKind.Postgres);
-        Assert.Equal(0, (await restored.RunCommand("--restore-from", backup)).Code);
+        Assert.Equal(0, (await restored.RunCommand("--real-server", "--restore-from", backup)).Code);
         await using var elsewhere = Beside(restored, home);
         await using (var told = Server.Begin([.. elsewhere.Places, "--port", "0", "--empty", "--restored"]))
         {

@@ -1,4 +1,6 @@
+using System.Net;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Tests.Deploy;
 
@@ -30,7 +32,21 @@ public abstract class DebianCopyTest : DebianPackageTest
 
         // A server writes its first anchor when it stops.
         await Restart();
-        await Machine.Do($"{PackageManual.BackUpNow}\n{PackageManual.SetUpCopy}");
+        await Machine.Do($"{PackageManual.BackUpNow}\n{PackageManual.SetUpCopy}", await ReadSecret());
+    }
+
+    /// <summary>What the operator has saved in her password manager.</summary>
+    protected Task<string> ReadSecret() =>
+        Machine.Do($"cat /etc/network-backend/keys.secret 2>/dev/null || cat {Data}/keys.secret");
+
+    protected async Task<string> PasteSecret() =>
+        await Machine.Do("network-backend-admin --set-up-copy", await ReadSecret());
+
+    /// <summary>The variables that the operator's page gives for the runbook's commands.</summary>
+    protected async Task<string> ReadVariablesAtDesk()
+    {
+        var assignments = Regex.Matches(await ReadOperatorsPage(), "<code>((?:copy|newer|backup)=.*?)</code>");
+        return string.Join('\n', assignments.Select(it => WebUtility.HtmlDecode(it.Groups[1].Value)));
     }
 
     protected async Task<string[]> ListSubfolders()
@@ -39,14 +55,32 @@ public abstract class DebianCopyTest : DebianPackageTest
         return names.Split('\n', StringSplitOptions.RemoveEmptyEntries);
     }
 
+    /// <summary>Leaves out the signature, which changes with each anchor.</summary>
     protected Task<string> HashFiles(string subfolder) =>
-        Machine.Do($"find {Received}/{subfolder} -type f -exec sha256sum {{}} + | sort");
+        Machine.Do($"find {Received}/{subfolder} -type f ! -name signature -exec sha256sum {{}} + | sort");
 
     protected Task<string> ReadOperatorsPage() => Machine.Do("curl -fsS -b /root/cookies http://127.0.0.1:8080/drift");
 
     protected async Task<string[]> ReadTroubles()
     {
+        await Machine.WaitUntilReady();
         var status = JsonElement.Parse(await Machine.Do($"{AsOperator} {Api}/status"));
         return [.. status.GetProperty("troubles").EnumerateArray().Select(it => it.GetProperty("kind").GetString()!)];
+    }
+
+    /// <summary>Steps 1 and 2 of the manual's move, on a machine with another name.</summary>
+    protected async Task PrepareNewMachine(string keepAs, string subfolder)
+    {
+        await Machine.Do($"hostname after-{keepAs}");
+        await InstallAnew(keepAs);
+        await Machine.Do(
+            $$"""
+            cp /root/settings {{Settings}}
+            cp /root/old/network-backend/{journal.key,keys.secret} {{Data}}/
+            cp /root/old/operator.key /root/
+            subfolder={{subfolder}}
+            {{PackageManual.FetchCopy}}
+            """
+        );
     }
 }

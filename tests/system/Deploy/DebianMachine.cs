@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Tests.Start;
@@ -14,7 +15,7 @@ public sealed class DebianMachine : IAsyncLifetime
     private const string Release = "trixie";
     private const string Packages =
         "systemd,systemd-sysv,dbus,libicu76,tzdata,ca-certificates,openssl,curl,postgresql,nginx-light,caddy,"
-        + "rsync,openssh-client,openssh-server";
+        + "rsync,openssh-client,openssh-server,age";
     private static readonly TimeSpan timeout = TimeSpan.FromMinutes(5);
 
     // Outside the repository, because the formatter follows its links into /proc, and never ends.
@@ -124,6 +125,25 @@ public sealed class DebianMachine : IAsyncLifetime
 
         // Both proxies want port 80, so each test starts the one that it needs.
         await Do("ln -s /usr/share/dotnet/dotnet /usr/bin/dotnet && systemctl stop nginx caddy");
+    }
+
+    /// <summary>Stops all services and boots again. Files and mounts stay, because a container cannot mount them again.</summary>
+    public async Task Reboot()
+    {
+        const string Count = "systemctl show --value -p SoftRebootsCount";
+        var next = int.Parse(await Do(Count), CultureInfo.InvariantCulture) + 1;
+        await Run(
+            """
+            mkdir -p /etc/systemd/system/mount.d
+            printf '[Unit]\nDefaultDependencies=no\n' >/etc/systemd/system/mount.d/keep.conf
+            systemctl disable nginx caddy
+            systemctl daemon-reload
+            systemctl soft-reboot
+            """
+        );
+        await Waiting.Until(async () =>
+            (await Run($"test $({Count}) = {next}\nsystemctl is-active multi-user.target")).Code == 0
+        );
     }
 
     /// <summary>Fills a folder as unpacking the archive does.</summary>

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 
@@ -34,15 +33,14 @@ public sealed class DistrustingTheMachine : DebianCopyTest
         // A machine makes up for its missed backup at the start, before the copy's job runs.
         await Machine.Do($"{PackageManual.BackUpNow}\n{CopyNow}");
         await Machine.Do($"grep {key.Id} {Received}/*/erased.log\ngrep {laterKey.Id} {Received}/*/erased.log");
-        Assert.Equal("3\n", await Machine.Do($"ls {Received}/*/backups/*Z/network.db | wc -l"));
+        Assert.Equal("3\n", await Machine.Do($"ls {Received}/*/backups/*Z/network.db.*.age | wc -l"));
         Assert.Equal([WentBack], await ReadTroubles());
+        Assert.Equal("401", await StatusWith(key));
 
         await SignInAtDesk();
         var variables = await ReadVariablesAtDesk();
         Assert.Contains($"backup='{newer.Trim()}'", variables, StringComparison.Ordinal);
-        var printed = await Machine.Do(
-            $"{variables}\n{PackageManual.MergeErasures}\n{PackageManual.RestoreNewerBackup}"
-        );
+        var printed = await Machine.Do($"{variables}\n{PackageManual.RestoreNewerBackup}");
         await AssertNews("Fjelltur");
         Assert.Equal("401", await StatusWith(key));
         await Machine.Do($"{PackageManual.BackUpNow}\n{CopyNow}\ngrep {laterKey.Id} {Data}/erased.log");
@@ -58,7 +56,7 @@ public sealed class DistrustingTheMachine : DebianCopyTest
     {
         await InstallWithCopy();
         await Machine.Do($"systemctl stop network-backend\ntar -Pcf /root/snapshot.tar {MachineFolders}");
-        await StartOnceAsRestored();
+        await Machine.Do(PackageManual.KeepPresentData);
         await Publish("Fjelltur");
         await Machine.Do($"{PackageManual.BackUpNow}\n{CopyNow}");
         await Machine.Do($"systemctl stop network-backend\nrm -r {MachineFolders}\ntar -Pxf /root/snapshot.tar");
@@ -68,7 +66,7 @@ public sealed class DistrustingTheMachine : DebianCopyTest
         Assert.Equal([WentBack], await ReadTroubles());
         await SignInAtDesk();
         var variables = await ReadVariablesAtDesk();
-        await Machine.Do($"{variables}\n{PackageManual.MergeErasures}\n{PackageManual.RestoreNewerBackup}");
+        await Machine.Do($"{variables}\n{PackageManual.RestoreNewerBackup}");
 
         await AssertNews("Fjelltur");
         await Machine.Do($"{PackageManual.BackUpNow}\n{CopyNow}");
@@ -84,14 +82,14 @@ public sealed class DistrustingTheMachine : DebianCopyTest
         await Machine.Do($"rm -r {Backups}/oppgradering");
         var subfolder = Assert.Single(await ListSubfolders());
 
-        var variables = $"copy={Received}/{subfolder} backup=oppgradering/januar";
-        await Machine.Do($"{variables}\n{PackageManual.MergeErasures}\n{PackageManual.RestoreNewerBackup}");
+        var variables = $"newer={Received}/{subfolder} backup=oppgradering/januar";
+        await Machine.Do($"{variables}\n{PackageManual.RestoreNewerBackup}");
 
         await AssertNews("Fjelltur");
     }
 
     [DebianFact]
-    public async Task a_start_as_restored_ends_the_trouble_only_with_the_erasures_of_the_copy()
+    public async Task unsigned_erasures_are_repeated_only_after_the_operator_has_merged_them()
     {
         await InstallWithCopy();
         var key = await IssueKey();
@@ -100,14 +98,16 @@ public sealed class DistrustingTheMachine : DebianCopyTest
         await Revoke(key);
         await Machine.Do(CopyNow);
         await Machine.Do($"systemctl stop network-backend\nrm -r {MachineFolders}\ntar -Pxf /root/snapshot.tar");
+        await Machine.Do($"rm {Received}/*/signature");
 
-        await StartOnceAsRestored();
-        await Machine.Do(CopyNow);
+        await Machine.Do(PackageManual.KeepPresentData);
+        await Machine.Do($"{CopyNow}\n{CopyNow}");
         Assert.Equal([WentBack], await ReadTroubles());
+        Assert.Equal("200", await StatusWith(key));
 
         await SignInAtDesk();
         await Machine.Do($"{await ReadVariablesAtDesk()}\n{PackageManual.MergeErasures}");
-        await StartOnceAsRestored();
+        await Machine.Do(PackageManual.KeepPresentData);
         await Machine.Do(CopyNow);
         Assert.Equal("401", await StatusWith(key));
         Assert.Empty(await ReadTroubles());
@@ -195,11 +195,13 @@ public sealed class DistrustingTheMachine : DebianCopyTest
         await Machine.Do(SystemdManual.FirstDatabase.Replace("…", "nytt", StringComparison.Ordinal), "nytt\nnytt\n");
         await Machine.Do($"subfolder={subfolder}\n{PackageManual.FetchCopy}");
         await Machine.Do($"network-backend-admin --choose-backup {Backups}\n{SystemdManual.NewDatabase}");
-        await Machine.Do(PackageManual.Restore);
+        await Machine.Do(PackageManual.RestoreOnNewMachine);
+        await Machine.Do(PackageManual.BackUpNow);
+        await PasteSecret();
 
         await AssertNews("Morgenkaffe");
         await Machine.Do(
-            $"{PackageManual.BackUpNow}\n{CopyNow}\ntest -s {Received}/*new-machine*/backups/$(ls {Backups} | grep Z | tail -n 1)/database.dump"
+            $"test -s {Received}/*new-machine*/backups/$(ls {Backups} | grep Z | tail -n 1)/database.dump.*.age"
         );
         Assert.Empty(await ReadTroubles());
     }
@@ -222,18 +224,6 @@ public sealed class DistrustingTheMachine : DebianCopyTest
 
     private Task<string> StatusWith((string Id, string Secret) key) =>
         Machine.Do($"curl -s -o /dev/null -w '%{{http_code}}' -H 'Authorization: Bearer {key.Secret}' {Api}/status");
-
-    private async Task StartOnceAsRestored()
-    {
-        await Restart("NETWORK_RESTORED=true");
-        await Machine.Do($"sed -i /NETWORK_RESTORED/d {Settings}");
-    }
-
-    private async Task<string> ReadVariablesAtDesk()
-    {
-        var assignments = Regex.Matches(await ReadOperatorsPage(), "<code>((?:copy|later|backup)=.*?)</code>");
-        return string.Join('\n', assignments.Select(it => WebUtility.HtmlDecode(it.Groups[1].Value)));
-    }
 
     private Task<string> ListCopiedBackups() => Machine.Do($"ls {Received}/*/backups");
 }

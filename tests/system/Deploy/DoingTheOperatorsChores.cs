@@ -16,7 +16,10 @@ public sealed class DoingTheOperatorsChores : DebianCopyTest
         await Machine.Do($"{SetUpReceiver}\n{PackageManual.Installation}");
         await Machine.WaitUntilReady();
         await Restart();
-        await Machine.Do($"{PackageManual.BackUpNow}\n{PackageManual.SetUpCopy}\nsystemctl is-active {Timers}");
+        await Machine.Do(
+            $"{PackageManual.BackUpNow}\n{PackageManual.SetUpCopy}\nsystemctl is-active {Timers}",
+            await ReadSecret()
+        );
         Assert.Empty(await ListSubfolders());
 
         await AddCentre();
@@ -30,13 +33,14 @@ public sealed class DoingTheOperatorsChores : DebianCopyTest
         await Fail($"grep -rf {Data}/journal.key -f {Data}/keys.secret -e NETWORK_COPY_TO= {Received}", "");
 
         await PrepareNewMachine(keepAs: "old", live);
-        await Machine.Do($"{CopyNow}\n{PackageManual.Restore}");
+        await Machine.Do($"{CopyNow}\n{PackageManual.RestoreOnNewMachine}");
         await Publish("Kveldsmat");
         await Machine.Do($"{PackageManual.BackUpNow}\n{CopyNow}");
         Assert.Equal(2, (await ListSubfolders()).Length);
 
         await PrepareNewMachine(keepAs: "first-move", live);
-        await Machine.Do($"{PackageManual.Restore}\n{PackageManual.BackUpNow}\n{CopyNow}");
+        await Machine.Do($"{PackageManual.RestoreOnNewMachine}\n{PackageManual.BackUpNow}");
+        await PasteSecret();
         await AssertNews("Morgenkaffe");
         Assert.Equal(3, (await ListSubfolders()).Length);
         Assert.Equal(liveFiles, await HashFiles(live));
@@ -86,9 +90,16 @@ public sealed class DoingTheOperatorsChores : DebianCopyTest
 
         await Machine.Do($"cat /dev/zero >/srv/nas/filler || true\necho NETWORK_KEEP_BACKUPS=1 >>{Settings}");
         await Fail($"{PackageManual.BackUpNow}\n{CopyNow}", "failed");
-        await Machine.Do($"test -s {copied}/network.db\n{PackageManual.TryRestore}");
-        await Machine.Do($"rm /srv/nas/filler\n{CopyNow}\ntest -s {copied}/network.db");
-        await Machine.Do($"cd {Backups}\ndiff -r *Z {Received}/{subfolder}/backups/$(echo *Z)");
+        await Machine.Do($"test -s {copied}/network.db.*.age\n{PackageManual.TryRestore}");
+        await Machine.Do($"rm /srv/nas/filler\n{CopyNow}\ntest -s {copied}/network.db.*.age");
+        await Machine.Do(
+            $"""
+            cd {Backups}
+            cp -r {Received}/{subfolder}/backups/$(echo *Z) /root/fetched
+            network-backend-admin --decrypt /root/fetched {Data}/keys.secret
+            diff -r *Z /root/fetched
+            """
+        );
 
         await Machine.Do(
             "usermod --shell /usr/bin/hang backup && install -m 755 /dev/stdin /usr/bin/hang",
@@ -182,7 +193,7 @@ public sealed class DoingTheOperatorsChores : DebianCopyTest
     {
         await SetUpPostgres();
         await InstallWithCopy();
-        await Machine.Do($"test -s {Received}/*/backups/*Z/database.dump\n{TryNow}");
+        await Machine.Do($"test -s {Received}/*/backups/*Z/database.dump.*.age\n{TryNow}");
         await SignInAtDesk();
         Assert.Contains("NETWORK_SCRATCH_DATABASE", await ReadOperatorsPage(), StringComparison.Ordinal);
 
@@ -200,23 +211,7 @@ public sealed class DoingTheOperatorsChores : DebianCopyTest
 
         await Machine.Do("systemctl stop network-backend");
         await Machine.Do("sed -i 's/Database=[^;]*/Database=network/' /etc/network-backend/database");
-        await Restart("NETWORK_RESTORED=true");
+        await Machine.Do(PackageManual.KeepPresentData);
         await AssertNews("Fjelltur");
-    }
-
-    /// <summary>Steps 1 and 2 of the manual's move, on a machine with another name.</summary>
-    private async Task PrepareNewMachine(string keepAs, string subfolder)
-    {
-        await Machine.Do($"hostname after-{keepAs}");
-        await InstallAnew(keepAs);
-        await Machine.Do(
-            $$"""
-            cp /root/settings {{Settings}}
-            cp /root/old/network-backend/{journal.key,keys.secret} {{Data}}/
-            cp /root/old/operator.key /root/
-            subfolder={{subfolder}}
-            {{PackageManual.FetchCopy}}
-            """
-        );
     }
 }

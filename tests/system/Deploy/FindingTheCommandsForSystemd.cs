@@ -32,14 +32,17 @@ public class FindingTheCommandsForSystemd
     public void the_manual_has_the_commands_that_set_up_and_fetch_the_copy()
     {
         Assert.Matches("ssh-keygen .*\n *ssh-copy-id ", PackageManual.SetUpSshKey);
-        Assert.Matches("NETWORK_COPY_TO=.*\n *systemctl start network-backend-copy$", PackageManual.SetUpCopy);
+        Assert.Matches("NETWORK_COPY_TO=.*\n *network-backend-admin --set-up-copy$", PackageManual.SetUpCopy);
         Assert.Matches("rsync .*/backups/ .*\n *rsync .*/erased.log ", PackageManual.FetchCopy);
     }
 
     [Fact]
     public void the_rehearsal_is_offline_and_names_none_of_the_servers_folders()
     {
-        Assert.Matches("(?s)rsync .*--restore-from /root/drill/.* --offline$", PackageManual.Rehearsal);
+        Assert.Matches(
+            "(?s)rsync .*--decrypt .*--restore-from /root/drill/backups --rehearsal ",
+            PackageManual.Rehearsal
+        );
         Assert.DoesNotMatch("/var/lib|/etc/", PackageManual.Rehearsal);
     }
 
@@ -48,6 +51,7 @@ public class FindingTheCommandsForSystemd
     {
         Assert.Matches("(?s)systemctl stop .*sort -u ", PackageManual.MergeErasures);
         Assert.Matches("(?s)rsync .*--restore-from ", PackageManual.RestoreNewerBackup);
+        Assert.EndsWith("network-backend-admin --restored", PackageManual.KeepPresentData, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -248,7 +248,7 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
     private async Task RestoreWithWrongSecret()
     {
         await Machine.Do($"cp {Data}/journal.key {Data}/keys.secret");
-        await Fail(PackageManual.Restore, "The server does not answer");
+        await Fail(PackageManual.RestoreOnNewMachine, "The server does not answer");
         await Machine.Do($"cp /root/network-backend/keys.secret {Data}/");
     }
 }

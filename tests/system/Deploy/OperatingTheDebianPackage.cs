@@ -162,7 +162,7 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
         await Restart();
         await Machine.Do("systemctl start network-backend-backup");
         await Machine.Do($"cp -r /root/old/network-backend-backups/*Z {Backups}/");
-        await Fail(PackageManual.Restore, "needs its journal.key");
+        await Fail(PackageManual.RestoreOnNewMachine, "needs its journal.key");
         await Machine.WaitUntilReady();
 
         // These copies belong to root, and only their owner can read them.
@@ -173,7 +173,7 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
             cp ../operator.key /root/
             """
         );
-        await Machine.Do(PackageManual.Restore);
+        await Machine.Do(PackageManual.RestoreOnNewMachine);
         await AssertNews("Morgenkaffe");
         await Machine.Do($"{PackageManual.SignInLink} </root/operator.key");
 
@@ -204,7 +204,7 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
             cp /root/old/operator.key /root/
             """
         );
-        Assert.Matches("Skipped.*new machine", await Machine.Do(PackageManual.Restore));
+        Assert.Matches("Skipped.*new machine", await Machine.Do(PackageManual.RestoreOnNewMachine));
         await AssertNews("Morgenkaffe");
         await Fail($"{PackageManual.Restore} --planned-move", "the old server's last backup");
         await Machine.Do(
@@ -250,7 +250,7 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
             """
         );
 
-        var printed = await Machine.Do($"{SystemdManual.NewDatabase}\n{PackageManual.Restore}");
+        var printed = await Machine.Do($"{SystemdManual.NewDatabase}\n{PackageManual.RestoreOnNewMachine}");
 
         await AssertNews("Morgenkaffe");
         Assert.Contains("erased after the backup are back", printed, StringComparison.Ordinal);

@@ -22,9 +22,13 @@ internal static class PackageManual
 
     public static string Rehearsal => FirstBlock("backup.md", "### Look into a backup");
 
-    public static string MergeErasures => FirstBlock("runbook.md", "## The machine has gone back");
+    public static string MergeErasures => FirstBlock("runbook.md", "### Erased people may be back");
 
-    public static string RestoreNewerBackup => SecondBlock("runbook.md", "## The machine has gone back");
+    public static string RestoreNewerBackup => FirstBlock("runbook.md", "## The machine has gone back");
+
+    public static string KeepPresentData => SecondBlock("runbook.md", "## The machine has gone back");
+
+    public static string RestoreOnNewMachine => FirstBlock("backup.md", "### Restore the copy");
 
     public static string FetchCopy => FirstBlock("backup.md", "### Fetch the copy");
 

@@ -52,7 +52,14 @@ public class UsingAManagedDatabase
 
         // The pooler has to release the lock of the killed server.
         await Ends(0, "ready for this version", "network", "--prepare");
-        await Ends(0, "Restored the state", "network_2", "--restore-from", Directory.GetDirectories(backups).Single());
+        await Ends(
+            0,
+            "Restored the state",
+            "network_2",
+            "--real-server",
+            "--restore-from",
+            Directory.GetDirectories(backups).Single()
+        );
         await using var restored = Begin("network_2", "--empty");
         await restored.WaitUntilStarted();
         (await restored.Client.GetAsync("/v1/centres/before-47")).EnsureSuccessStatusCode();

@@ -43,7 +43,7 @@ public class MovingOnceMore
         var backup = Path.Combine(Databases.CreateFolder(), "backup");
         await Succeeds(home, "--backup-to", backup, "--with-secrets");
         await using var restored = await Installation.Nonexistent(DatabaseKind.Sqlite);
-        await Succeeds(restored, "--restore-from", backup);
+        await Succeeds(restored, "--real-server", "--restore-from", backup);
         await using var target = await Installation.Nonexistent(DatabaseKind.Postgres);
 
         await AssertRefused(restored, "start the server once, stop it, and migrate then", To(target));

@@ -41,7 +41,7 @@ public class EncryptingEarlierPictures
         }
 
         await using var other = await Installation.Nonexistent(data.Home.Kind);
-        Assert.Equal(0, (await other.RunCommand("--restore-from", backup)).Code);
+        Assert.Equal(0, (await other.RunCommand("--real-server", "--restore-from", backup)).Code);
         File.Copy(
             Path.Combine(data.Home.Folder, DataFiles.Erased),
             Path.Combine(other.Folder, DataFiles.Erased),

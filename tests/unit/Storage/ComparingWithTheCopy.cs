@@ -74,8 +74,17 @@ public class ComparingWithTheCopy
         var other = SubfolderOf(daysSinceRestore);
         int[] ages = [10, 7, 6];
         var files = ages.Select(it => $"file {Line(it, $"{other}/backups/{NameOf(it)}/{Manifest.Name}")}");
-        var report = CopyReport.Parse(["target nas:copy", $"subfolder {SubfolderOf(20)}", $"mine {other}", .. files]);
-        var comparison = Compare(received: [10, 9], here: [10, 9]) with { LaterCopies = report.ListLaterCopies(now) };
+        var report = CopyReport.Parse([
+            "target nas:copy",
+            "key 0123abcd",
+            $"subfolder {SubfolderOf(20)}",
+            $"mine {other}",
+            .. files,
+        ]);
+        var comparison = Compare(received: [10, 9], here: [10, 9]) with
+        {
+            LaterCopies = report.ListLaterCopies(ahead: [], now),
+        };
 
         var facts = comparison.FindGoneBack();
 
@@ -118,6 +127,17 @@ public class ComparingWithTheCopy
     }
 
     [Fact]
+    public void a_missing_anchor_stays_a_trouble_after_its_subfolder_is_deleted()
+    {
+        var found = Compare(received: [8, 1], here: [1]) with { IsBehind = true };
+
+        var next = found with { IsBehind = false, Memory = found.ToMemory(now) };
+
+        Assert.True(next.FindGoneBack() is { LacksEvents: true, LacksErasures: false });
+        Assert.Empty(next.ListExpired(now));
+    }
+
+    [Fact]
     public void each_backup_in_another_subfolder_is_overdue_by_its_own_age()
     {
         var listing = ReceiverListing.Parse([
@@ -151,6 +171,10 @@ public class ComparingWithTheCopy
     [Fact]
     public void wildcards_in_a_name_delete_no_other_backup() =>
         Assert.Equal(["/a/", @"/a/\*\[1]/"], CopiedFiles.DeletionPatterns("a/*[1]").Take(2));
+
+    [Fact]
+    public void an_expired_backup_loses_its_encrypted_files_too() =>
+        Assert.Contains(@"/a\\b/network.db.*.age", CopiedFiles.DeletionPatterns(@"a\b"));
 
     private static string NameOf(int age) => BackupOrder.FormatTimeAsName(now.AddDays(-age));
 

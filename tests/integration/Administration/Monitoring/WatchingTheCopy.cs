@@ -1,9 +1,11 @@
+using NetworkBackend.Shared.Outbound;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Silo.Backups;
 using NetworkBackend.Silo.Backups.Copying;
 using NetworkBackend.Silo.Backups.Duties;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Restores;
 using Npgsql;
@@ -15,28 +17,35 @@ namespace NetworkBackend.Tests.Monitoring;
 public sealed class WatchingTheCopy : IDisposable
 {
     private const string LaterErasure = "1 person - per-later";
-    private static readonly string[] emptyCopy = ["target nas:copy", "subfolder own"];
+    private static readonly string[] emptyCopy =
+    [
+        "target nas:copy",
+        "subfolder own",
+        "key 0000aaaa",
+        "saved-key 0000aaaa",
+    ];
 
     private readonly string _backups = Databases.CreateFolder();
 
     public void Dispose() => Directory.Delete(_backups, recursive: true);
 
     [Theory, OnDatabases]
-    public async Task an_erasure_only_in_the_copy_is_kept_and_is_a_trouble_until_a_restore(DatabaseKind kind)
+    public async Task an_unsigned_erasure_is_kept_and_not_repeated_and_is_a_trouble_until_a_restore(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
         var centre = await server.Gateway.CreateCentre();
         await server.Do("DELETE", await server.Enter(await server.CreateActivity(centre, days: 10), "kari"));
-        await server.Service<ErasureLog>().WriteMissingEntries(default);
+        await WriteLogs(server);
         await Plan(server, emptyCopy);
         var agreed = server.Clock.GetUtcNow();
         await server.Restart(later: TimeSpan.FromHours(5));
 
-        var plan = await Plan(server, [.. emptyCopy, $"erased {LaterErasure}"]);
+        var plan = await Plan(server, [.. emptyCopy, "mine own", $"erased own {LaterErasure}"]);
 
         var ownLines = server.Log.Split('\n', StringSplitOptions.RemoveEmptyEntries);
         Assert.NotEmpty(ownLines);
-        Assert.Equal([LaterErasure, .. ownLines], Orders(plan, "erased"));
+        Assert.Equal([.. ownLines, LaterErasure], Orders(plan, "erased"));
+        Assert.False(server.Service<SiloSettings>().HasErasuresToRepeat);
         using var visitor = await SignedInOperator.OpenBrowser(server.Gateway);
         visitor.Shows("copy=nas:copy/own");
         Assert.Contains("machine-went-back", await server.ReadText("/v1/status"), StringComparison.Ordinal);
@@ -48,11 +57,98 @@ public sealed class WatchingTheCopy : IDisposable
         Assert.InRange(server.Service<LastRestore>().PeriodLost!.From, agreed.AddHours(-1), agreed);
     }
 
+    [Theory, OnDatabases]
+    public async Task signed_erasures_are_repeated_once_and_the_trouble_stays_until_a_restore(DatabaseKind kind)
+    {
+        await using var server = await RestartedServer.Start(kind);
+        var centre = await server.Gateway.CreateCentre();
+        var registration = await server.Enter(await server.CreateActivity(centre, days: 10), "hegeprove");
+        var story = await server.Make("/v1/updates", ExampleItems.Update(centre, "Heges historie"));
+        await server.Do("POST", $"{story}/publish");
+        var goBack = await server.TakeSnapshot();
+        await server.Do("DELETE", registration);
+        await server.Do("POST", $"{story}/withdraw", new { reason = "Angret" });
+        await WriteLogs(server);
+        string[] report = [.. emptyCopy, .. AsReceived("former", await Plan(server, emptyCopy))];
+
+        await goBack();
+        await Plan(server, report);
+        Assert.True(server.Service<OutboundOptions>().IsHeldBack());
+        await server.Restart(later: TimeSpan.FromMinutes(1));
+
+        Assert.DoesNotContain("hegeprove", await server.ReadText(registration), StringComparison.Ordinal);
+        Assert.Equal("withdrawn", await server.ReadState(story));
+        Assert.Contains("machine-went-back", await server.ReadText("/v1/status"), StringComparison.Ordinal);
+        var repeated = server.Service<LastRestore>().PeriodLost;
+        await Plan(server, report);
+        await server.Restart(later: TimeSpan.FromMinutes(1));
+        Assert.Equal(repeated, server.Service<LastRestore>().PeriodLost);
+        using var visitor = await SignedInOperator.OpenBrowser(server.Gateway);
+        visitor.Shows("Serveren gjentar selv slettingene");
+
+        await server.RestartWithErasures(server.Log);
+        await Plan(server, [.. report.Select(it => it == "subfolder own" ? "subfolder next" : it)]);
+        Assert.DoesNotContain("machine-went-back", await server.ReadText("/v1/status"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_lost_change_without_an_erasure_is_noticed_and_its_anchor_stays_in_the_copy()
+    {
+        await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
+        var centre = await server.Gateway.CreateCentre();
+        var goBack = await server.TakeSnapshot();
+        await server.CreateActivity(centre, days: 10);
+        await WriteLogs(server);
+        var copied = await Plan(server, emptyCopy);
+
+        await goBack();
+        var plan = await Plan(server, [.. emptyCopy, .. AsReceived("own", copied)]);
+
+        Assert.Contains("machine-went-back", await server.ReadText("/v1/status"), StringComparison.Ordinal);
+        Assert.Equal(Orders(copied, "signature"), Orders(plan, "signature"));
+    }
+
+    [Fact]
+    public async Task email_waits_while_the_hold_lasts_and_the_api_answers()
+    {
+        await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
+        await File.WriteAllTextAsync(server.HoldFile, "");
+        await server.Enter(await server.CreateActivity(await server.Gateway.CreateCentre(), days: 10), "kari");
+        Assert.Empty(server.Gateway.MailRecorder.Sent);
+
+        // A start sends what is due before it ends.
+        await server.Restart(later: TimeSpan.FromMinutes(5));
+        Assert.Empty(server.Gateway.MailRecorder.Sent);
+
+        File.Delete(server.HoldFile);
+        Assert.NotEmpty(await server.SendMailAndReadSubjects("kari"));
+    }
+
+    [Fact]
+    public async Task a_new_copy_gets_nothing_before_the_secret_is_pasted()
+    {
+        await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
+        await WriteLogs(server);
+        await BackupCommands.CreateBackup(
+            server.Service<SiloSettings>(),
+            Path.Combine(_backups, "a"),
+            withSecrets: false,
+            _ => { }
+        );
+
+        Assert.Empty(await Plan(server, emptyCopy[..^1]));
+
+        await server.Gateway.Public.Get("/health/overall").IsStatus(503);
+        using var visitor = await SignedInOperator.OpenBrowser(server.Gateway);
+        visitor.Shows("Ingenting blir kopiert til den andre maskinen ennå");
+    }
+
     [Fact]
     public async Task intact_backups_are_sent_without_secrets_and_old_ones_expire_only_by_a_checked_clock()
     {
         await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
         await server.Gateway.CreateCentre();
+        await WriteLogs(server);
         var settings = server.Service<SiloSettings>();
         await BackupCommands.CreateBackup(settings, Path.Combine(_backups, "whole"), withSecrets: true, _ => { });
         await BackupCommands.CreateBackup(settings, Path.Combine(_backups, "damaged"), withSecrets: false, _ => { });
@@ -60,12 +156,14 @@ public sealed class WatchingTheCopy : IDisposable
         string[] report = [.. emptyCopy, "file 1 2020/01/01 03:15:00 own/backups/old/manifest.json"];
 
         var plan = await Plan(server, report);
-        Assert.Contains("/whole/network.db", Orders(plan, "send"));
-        Assert.All(Orders(plan, "send"), it => Assert.DoesNotMatch("damaged|key", it));
+        Assert.Equal(["/whole/network.db"], Orders(plan, "encrypt"));
+        Assert.Contains("/whole/manifest.json", Orders(plan, "send"));
+        Assert.All(Orders(plan, "send"), it => Assert.DoesNotMatch("damaged|key|network.db", it));
         Assert.Contains("/old/manifest.json", Orders(plan, "delete"));
 
+        File.Copy(Path.Combine(settings.DataFolder, DataFiles.Anchors), Path.Combine(_backups, DataFiles.Anchors));
         var withoutDatabase = await Plan(settings with { DataFolder = _backups }, server.Clock, report);
-        Assert.Contains("/whole/network.db", Orders(withoutDatabase, "send"));
+        Assert.Contains("/whole/network.db", Orders(withoutDatabase, "encrypt"));
         Assert.Empty(Orders(withoutDatabase, "delete"));
 
         server.Clock.Jump(TimeSpan.FromDays(365));
@@ -99,6 +197,19 @@ public sealed class WatchingTheCopy : IDisposable
         }
     }
 
+    private static async Task WriteLogs(RestartedServer server)
+    {
+        await server.Service<ErasureLog>().WriteMissingEntries(default);
+        await server.Service<Anchors>().AddAnchor(default);
+    }
+
+    /// <summary>What the job reports about a subfolder to which it has carried out a plan.</summary>
+    private static string[] AsReceived(string subfolder, List<string> plan) =>
+        [
+            .. Orders(plan, "signature").Select(it => $"signature {subfolder} {it}"),
+            .. Orders(plan, "erased").Select(it => $"erased {subfolder} {it}"),
+        ];
+
     private static string[] Orders(List<string> plan, string word) =>
         [.. plan.Select(it => it.Split(' ', 2)).Where(it => it[0] == word).Select(it => it[1])];
 
@@ -111,7 +222,11 @@ public sealed class WatchingTheCopy : IDisposable
         IDatabaseCopy database = settings.PostgresConnectionString is null
             ? new SqliteCopy(settings.Storage, new(settings.DataFolder, settings.JournalKey, settings.KeysSecret))
             : new PostgresCopy(settings.Storage);
-        await new CopyPlanner(settings.DataFolder, database, clock, lines.Add).Plan(_backups, CopyReport.Parse(report));
+        CopySigner signer = new(new string('a', 64));
+        await new CopyPlanner(settings.DataFolder, database, signer, clock, lines.Add).Plan(
+            _backups,
+            CopyReport.Parse(report)
+        );
         return lines;
     }
 }

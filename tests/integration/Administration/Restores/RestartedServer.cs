@@ -25,6 +25,9 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
     /// <summary>Applies from the next start.</summary>
     public bool NoMailSignIn { get; set; }
 
+    /// <summary>While this file exists, the server holds back e-mail, webhooks and polls.</summary>
+    public string HoldFile => Path.Combine(database.Folder, "hold");
+
     public RunningGateway Gateway => _run!;
 
     public string Log => File.ReadAllText(LogFile);
@@ -70,6 +73,26 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         await _putBack!();
         await Begin(isRestored: true);
         return erasures;
+    }
+
+    /// <summary>Returns the step that puts the database and the logs back, and starts as usual.</summary>
+    public async Task<Func<Task>> TakeSnapshot()
+    {
+        await Stop();
+        var putBack = await ErasedStory.Copy(database);
+        var logs = Directory.GetFiles(database.Folder, "*.log").ToDictionary(it => it, File.ReadAllBytes);
+        await Begin(isRestored: false);
+        return async () =>
+        {
+            await Stop();
+            await putBack();
+            foreach (var (file, content) in logs)
+            {
+                await File.WriteAllBytesAsync(file, content);
+            }
+
+            await Begin(isRestored: false);
+        };
     }
 
     public async Task RestartWithErasures(string erasures)
@@ -238,6 +261,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
                 PostgresConnectionString = database.Options.PostgresConnectionString,
                 JournalKey = database.Options.JournalKey,
                 WasRestored = isRestored,
+                HoldPath = Path.Combine(database.Folder, "hold"),
                 IsMailSignInDisabled = noMailSignIn,
             };
 

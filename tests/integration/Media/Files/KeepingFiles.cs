@@ -64,7 +64,7 @@ public class KeepingFiles
         }
 
         await using var restored = await Databases.CreateEmpty(kind);
-        await BackupCommands.Restore(Settings(restored), backup, isKeyLost: false, _ => { });
+        await BackupCommands.Restore(Settings(restored), new(backup, RestorePurpose.RealServer), _ => { });
         await using (var silo = await SiloHost.Start(restored))
         {
             Assert.Equal(content, await Read(silo, first));

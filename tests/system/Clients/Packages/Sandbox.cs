@@ -43,7 +43,7 @@ public sealed class Sandbox : IAsyncLifetime
     {
         await DisposeAsync();
         Database = await Databases.CreateEmpty(Kind);
-        await Maintain("--restore-from", folder);
+        await Maintain("--real-server", "--restore-from", folder);
         await Start();
     }
 

@@ -1,3 +1,4 @@
+using NetworkBackend.Monitoring;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Operation;
@@ -43,21 +44,48 @@ internal static class DutyWords
             "Personar som er sletta, og tilgangar som er trekte tilbake, kan vere her att.",
             "Erased people and revoked access may be back."];
         public string MergeErasures => words[
-            "Stopp serveren, og slå sammen erased.log med den i denne kopien:",
-            "Stopp tenaren, og slå saman erased.log med den i denne kopien:",
-            "Stop the server, and merge erased.log with the one in this copy:"];
+            "Stopp først serveren, og slå sammen erased.log med den i denne kopien:",
+            "Stopp først tenaren, og slå saman erased.log med den i denne kopien:",
+            "First stop the server, and merge erased.log with the one in this copy:"];
+        public string ErasuresAreRepeated => words[
+            "Serveren gjentar selv slettingene som står i kopien. Andre endringer er tapt.",
+            "Tenaren gjentek sjølv slettingane som står i kopien. Andre endringar er tapte.",
+            "The server repeats the copy’s erasures by itself. Other changes are lost."];
         public string RestoreNewerBackup => words[
             "Hent og gjenopprett den første av disse nyere sikkerhetskopiene. Det som er endret her siden, går da tapt.",
             "Hent og gjenopprett den første av desse nyare tryggingskopiane. Det som er endra her sidan, går då tapt.",
             "Fetch and restore the first of these newer backups. Changes made here since then will be lost."];
         public string OrKeepPresentData => words[
-            "Vil du heller beholde dataene som er her nå, starter du serveren én gang med --restored.",
-            "Vil du heller behalde dataa som er her no, startar du tenaren éin gong med --restored.",
-            "To keep the present data instead, start the server once with --restored."];
-        public string StartAsRestored => words[
-            "Start serveren én gang med --restored, så gjentar den slettingene.",
-            "Start tenaren éin gong med --restored, så gjentek han slettingane.",
-            "Start the server once with --restored, so that it repeats the erasures."];
+            "Vil du heller beholde dataene som er her nå, kjører du:",
+            "Vil du heller behalde dataa som er her no, køyrer du:",
+            "To keep the present data instead, run:"];
+        public string KeepPresentData => words[
+            "Det finnes ingen nyere sikkerhetskopi. Denne kommandoen godtar tapet, og ber sentrene sjekke hva som mangler:",
+            "Det finst ingen nyare tryggingskopi. Denne kommandoen godtek tapet, og ber sentera sjekke kva som manglar:",
+            "There is no newer backup. This command accepts the loss, and asks the centres to check what is missing:"];
+        public string DescribeCopyWithoutSecret(CopyMode mode) => mode switch
+        {
+            CopyMode.NotStarted => words[
+                "Ingenting blir kopiert til den andre maskinen ennå.",
+                "Ingenting blir kopiert til den andre maskina enno.",
+                "Nothing is copied to the other machine yet."],
+            CopyMode.Plain => words[
+                "Kopiene er ikke kryptert, så den andre maskinen kan lese alle navn.",
+                "Kopiane er ikkje krypterte, så den andre maskina kan lese alle namn.",
+                "The copies are not encrypted, so the other machine can read all names."],
+            _ => words[
+                "Nye kopier kan bare åpnes med den keys.secret som serveren har nå.",
+                "Nye kopiar kan berre opnast med den keys.secret som tenaren har no.",
+                "New copies can only be opened with the server’s present keys.secret."],
+        };
+        public string PasteSavedSecret => words[
+            "Kjør denne kommandoen, og lim inn keys.secret fra der dere har lagret den:",
+            "Køyr denne kommandoen, og lim inn keys.secret frå der de har lagra han:",
+            "Run this command, and paste keys.secret from where you have saved it:"];
+        public string TheseNeedEarlierSecret => words[
+            "Ta vare på den gamle hemmeligheten også. Disse kopiene trenger den:",
+            "Ta vare på den gamle løyndommen òg. Desse kopiane treng han:",
+            "Keep the old secret too. These copies need it:"];
         public string IfOnlyBackupsAreLost => words[
             "Er det bare mappen med sikkerhetskopier som er tømt, holder det å ta en ny sikkerhetskopi.",
             "Er det berre mappa med tryggingskopiar som er tømd, held det å ta ein ny tryggingskopi.",

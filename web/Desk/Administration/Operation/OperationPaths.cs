@@ -47,6 +47,7 @@ internal static class OperationPaths
             TroubleKind.TrialRestoreFailed => "runbook#a-trial-restore-has-failed",
             TroubleKind.DataKeptTooLong => "runbook#data-is-kept-too-long",
             TroubleKind.MachineWentBack => "runbook#the-machine-has-gone-back",
+            TroubleKind.CopySecretUnconfirmed => "backup#encryption",
             TroubleKind.BackupsLackRoom => "runbook#backups-lack-room",
             TroubleKind.ErasureOverdue => "runbook#an-erasure-is-overdue",
             TroubleKind.MailFailing => "runbook#e-mail-is-not-sent",

@@ -43,6 +43,8 @@ internal static class StatusWords
                 "Gamle data må slettes", "Gamle data må slettast", "Old data must be deleted"],
             TroubleKind.MachineWentBack => words[
                 "Serveren er satt tilbake i tid", "Tenaren er sett tilbake i tid", "The machine has gone back"],
+            TroubleKind.CopySecretUnconfirmed => words[
+                "Vis at dere har lagret keys.secret", "Vis at de har lagra keys.secret", "Confirm that you have saved keys.secret"],
             TroubleKind.BackupsLackRoom => words[
                 "Kopiene får ikke plass", "Kopiane får ikkje plass", "Backups are running out of space"],
             TroubleKind.ErasureOverdue => words[
