@@ -1,4 +1,5 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Search;
 
@@ -6,6 +7,7 @@ namespace NetworkBackend.SiteSearch;
 
 /// <summary>What a visitor asks the site.</summary>
 /// <param name="Text">As it was typed, in Bokmål, Nynorsk or English.</param>
+/// <param name="Place">Where she says that she is. A place in <paramref name="Text"/> overrules it.</param>
 /// <param name="Now">The moment from which "today" counts.</param>
 /// <param name="IsLiteral">True to search for exactly these words, as the API does.</param>
 /// <param name="After">For a later page of <see cref="SiteAnswer.Hits"/>.</param>
@@ -13,6 +15,7 @@ namespace NetworkBackend.SiteSearch;
 [GenerateSerializer, Immutable, Alias("site-question")]
 public sealed partial record SiteQuestion(
     string Text,
+    string? Place,
     DateTimeOffset Now,
     bool IsLiteral = false,
     SearchCursor? After = null,
@@ -28,9 +31,8 @@ public sealed partial record SiteQuestion(
 /// <param name="Days">The days that were asked for, earliest first.</param>
 /// <param name="IsEvening">True if only their evenings are meant.</param>
 /// <param name="Place">The place that was asked for, with the centres by distance.</param>
-/// <param name="TypedPlace">The part of the question that names it.</param>
+/// <param name="TextWithoutPlace">The question as it was typed, without the words that name the place.</param>
 /// <param name="IsRewritten">True if a literal search would be another search.</param>
-/// <param name="MissedWords">The words without hits, which a second try has replaced or taken for a place.</param>
 /// <param name="NamesakePlace">A place that the only word may also mean, such as Ski.</param>
 [GenerateSerializer, Immutable, Alias("site-answer")]
 public sealed partial record SiteAnswer(
@@ -38,13 +40,12 @@ public sealed partial record SiteAnswer(
     ImmutableArray<DateOnly> Days,
     bool IsEvening,
     DoorsFromPlace? Place,
-    string? TypedPlace,
+    string TextWithoutPlace,
     bool IsRewritten,
-    ImmutableArray<string> MissedWords,
     string? NamesakePlace
 )
 {
-    /// <summary>With needs, or with words and a filter: offerings, activities and centres, by their fit.</summary>
+    /// <summary>The offerings, activities and centres that have the words or meet the needs, by their fit.</summary>
     [Id(0)]
     public ImmutableArray<SiteHit> LocalHits { get; init; } = [];
 
@@ -52,7 +53,7 @@ public sealed partial record SiteAnswer(
     [Id(1)]
     public int? NextLocalOffset { get; init; }
 
-    /// <summary>The hits to which no filter applies, best first.</summary>
+    /// <summary>The other hits, such as news, best first.</summary>
     [Id(2)]
     public ImmutableArray<SiteHit> Hits { get; init; } = [];
 
@@ -64,21 +65,26 @@ public sealed partial record SiteAnswer(
     [Id(4)]
     public ImmutableArray<AnsweredDay> Agenda { get; init; } = [];
 
-    /// <summary>The words that were left out, because they name none of <see cref="Needs"/>.</summary>
+    /// <summary>True if the question seems to ask for a text, and not for somewhere to go.</summary>
     [Id(5)]
-    public ImmutableArray<string> OmittedWords { get; init; } = [];
+    public bool AreTextsFirst { get; init; }
 
-    /// <summary>The needs that the local hits meet, if the words found nothing that fits; else empty.</summary>
+    /// <summary>The needs whose offerings are among the local hits.</summary>
     [Id(6)]
     public ImmutableArray<NeedName> Needs { get; init; } = [];
+
+    /// <summary>True if the question has words of violence, or of being afraid of somebody.</summary>
+    [Id(7)]
+    public bool IsAboutViolence { get; init; }
 }
 
 /// <summary>What the site calls a need, such as loneliness.</summary>
 /// <param name="Bokmal">In Bokmål, as it stands within a sentence.</param>
 /// <param name="Nynorsk">In Nynorsk.</param>
 /// <param name="English">In English.</param>
+/// <param name="IsTopic">True if an offering can be about it, as with anxiety, but not with a meal.</param>
 [GenerateSerializer, Immutable, Alias("need-name")]
-public sealed partial record NeedName(string Bokmal, string Nynorsk, string English);
+public sealed partial record NeedName(string Bokmal, string Nynorsk, string English, bool IsTopic);
 
 /// <summary>How a hit relates to the place and the days of a question, best first.</summary>
 public enum HitFit
@@ -106,7 +112,12 @@ public enum HitFit
 /// <param name="Date">Of a local hit: its date on the days that were asked for, or else its next.</param>
 /// <param name="Door">Of a centre: its opening status.</param>
 [GenerateSerializer, Immutable, Alias("site-hit")]
-public sealed partial record SiteHit(FoundThing Thing, HitFit Fit, int? Distance, Occurrence? Date, Door? Door);
+public sealed partial record SiteHit(FoundThing Thing, HitFit Fit, int? Distance, Occurrence? Date, Door? Door)
+{
+    /// <summary>Of an offering: its facts, which say where it is if it has no date.</summary>
+    [Id(0)]
+    public OfferingView? Offering { get; init; }
+}
 
 /// <summary>What is on during a day that somebody asked for.</summary>
 /// <param name="Day">The day in Norway.</param>

@@ -6,7 +6,7 @@ namespace NetworkBackend.SiteSearch;
 
 /// <summary>The rows that answer a question.</summary>
 /// <param name="Criteria">What to highlight in them.</param>
-/// <param name="Local">All hits to which its filters apply.</param>
+/// <param name="Local">With a filter, all hits to which it applies. Without one, those of the page that people can go to.</param>
 /// <param name="Others">One page of the other hits.</param>
 /// <param name="Next">Where those continue.</param>
 internal sealed record QuestionHits(
@@ -19,6 +19,17 @@ internal sealed record QuestionHits(
 {
     /// <summary>True if the question has words, and no text has them, wherever and whenever.</summary>
     public bool AreWordsMissing { get; init; }
+
+    /// <summary>The needs that have added local hits.</summary>
+    public ImmutableArray<Need> Needs { get; init; } = [];
+
+    /// <summary>True if only texts have the words, or only texts have them in their titles.</summary>
+    public bool AreTextsFirst { get; init; } =
+        !Question.Words.IsEmpty
+        && (
+            Local.IsEmpty
+            || (!Question.HasFilter && Others.Any(HitFinder.HasTitleTier) && !Local.Any(it => it.IsInTitle))
+        );
 
     public bool DoesAnyFit => Local is [{ Fit: HitFit.Fits }, ..];
 }
@@ -47,7 +58,7 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
 
         // One search spares the several that follow. A later page can be empty although the words have hits.
         var isLong = criteria.Sum(it => 1 + it.Parts.Length) > 2;
-        var checksFirst = question.IsRewritten || isLong || request.After is not null;
+        var checksFirst = question.IsRewritten || question.HasFilter || isLong || request.After is not null;
         if (
             criteria.IsEmpty
             || (checksFirst && !await scope.HasMatch(SearchTiers.AnyFormAnywhere(criteria), cancellation))
@@ -56,26 +67,33 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
             return new(question, criteria, Local: [], Others: [], Next: null) { AreWordsMissing = hasWords };
         }
 
-        var promoted = await FindByWholeTitle(question, cancellation);
-        ImmutableArray<LocalHit> local = [];
+        var named = await FindByWholeTitle(question, cancellation);
+        var promoted = named;
         var unfiltered = scope;
-        if (hasWords && question.HasFilter)
+        if (question.HasFilter)
         {
-            local = await FindLocal(question, criteria, promoted, cancellation);
             unfiltered = scope.Without(isLocal);
-            var near = await FindOfNearCentres(unfiltered, question.Place, criteria, cancellation);
-            promoted = [.. promoted.Where(it => !IsLocal(it)).UnionBy(near, it => it.Cursor.Number)];
+            var near = hasWords ? await FindOfNearCentres(unfiltered, question.Place, criteria, cancellation) : [];
+            promoted = [.. named.Where(it => !IsLocal(it)).UnionBy(near, it => it.Cursor.Number)];
         }
 
         var best = await unfiltered.FindBest(criteria, request.After, PageSize + promoted.Length + 1, cancellation);
         var rest = best.ExceptBy(promoted.Select(it => it.Cursor.Number), it => it.Cursor.Number).ToArray();
         ImmutableArray<FoundRow> page = [.. request.After is null ? promoted : [], .. rest.Take(PageSize)];
         var next = rest.Length > PageSize ? page[^1].Cursor : null;
-        return new(question, criteria, local, page, next) { AreWordsMissing = !checksFirst && page.IsEmpty };
+        var local =
+            hasWords && question.HasFilter
+                ? await FindLocal(question, criteria, named, cancellation)
+                : SortComing(question, question.HasFilter ? named : page, named);
+        var others = page.ExceptBy(local.Select(it => it.Row.Id), it => it.Id);
+        return new(question, criteria, local, [.. others], next) { AreWordsMissing = !checksFirst && page.IsEmpty };
     }
 
+    /// <summary>The first two of the <see cref="SearchTiers"/> have the words in the title.</summary>
+    public static bool HasTitleTier(FoundRow row) => row.Cursor.Tier <= 1;
+
     /// <summary>True for what has a place and dates, so that a question's filters apply to it.</summary>
-    public static bool IsLocal(FoundRow row) => localKinds.Contains(row.Kind);
+    private static bool IsLocal(FoundRow row) => localKinds.Contains(row.Kind);
 
     /// <summary>The distance to the nearest centre behind a text.</summary>
     public static int? DistanceOf(FoundRow row, AskedPlace? place, AgendaSources sources) =>
@@ -101,7 +119,7 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
             return QuestionWord.Join(question.Words.DistinctBy(it => it.Text));
         }
 
-        return $"\"{(place.Sought.IsArea ? QuestionWord.Join(place.Words) : place.Sought.Place.Name)}\"";
+        return $"\"{(place is { Sought.IsArea: true, Words: not [] } ? QuestionWord.Join(place.Words) : place.Sought.Place.Name)}\"";
     }
 
     /// <summary>What looks like a filter or a word of asking can be a part of a title: "Tur til Oslo".</summary>
@@ -134,6 +152,19 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
             : await local.FindNewest(SearchTiers.AnyFormInTitle(criteria), MaxLocalHits, cancellation);
         LocalHitSorter sorter = new(sources, question, request.Now);
         return sorter.Sort(rows, [.. inTitle.Select(it => it.Id)], [.. named.Select(it => it.Id)]);
+    }
+
+    /// <summary>An activity that is over keeps its place among the texts.</summary>
+    private ImmutableArray<LocalHit> SortComing(
+        ParsedQuestion question,
+        ImmutableArray<FoundRow> rows,
+        ImmutableArray<FoundRow> named
+    )
+    {
+        var inTitle = rows.Where(HasTitleTier).Select(it => it.Id);
+        LocalHitSorter sorter = new(sources, question, request.Now);
+        var hits = sorter.Sort([.. rows.Where(IsLocal)], [.. inTitle], [.. named.Select(it => it.Id)]);
+        return hits.RemoveAll(it => it.Fit == HitFit.Over);
     }
 
     private async Task<IEnumerable<FoundRow>> FindOfNearCentres(

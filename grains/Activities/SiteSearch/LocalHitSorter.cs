@@ -9,7 +9,13 @@ namespace NetworkBackend.SiteSearch;
 
 /// <summary>An offering, activity or centre with the words of a question.</summary>
 /// <param name="Dates">Its dates on the days that were asked for, then all coming ones. Computed when read.</param>
-internal sealed record LocalHit(FoundRow Row, HitFit Fit, int? Distance, IEnumerable<Occurrence> Dates);
+internal sealed record LocalHit(FoundRow Row, HitFit Fit, int? Distance, IEnumerable<Occurrence> Dates)
+{
+    /// <summary>True if its title has the words.</summary>
+    public bool IsInTitle { get; init; }
+
+    public Occurrence? FirstDate => field ??= Dates.FirstOrDefault();
+}
 
 /// <summary>Applies the place and the days of a question to its hits, by what the agenda says. Pure.</summary>
 internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion question, DateTimeOffset now)
@@ -22,17 +28,18 @@ internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion quest
     /// <param name="named">The ids of those whose title has the whole question. No filter hides them.</param>
     public ImmutableArray<LocalHit> Sort(ImmutableArray<FoundRow> rows, HashSet<string> inTitle, HashSet<string> named)
     {
-        var hits = rows.Select(it => Assess(it, inTitle.Contains(it.Id))).OfType<LocalHit>().ToArray();
-        var doesAnyFit = hits.Any(it =>
-            it.Fit == HitFit.Fits && (it.Row.Kind != ThingKind.Centre || inTitle.Contains(it.Row.Id))
-        );
+        var assessed = rows.Select(it => Assess(it, inTitle.Contains(it.Id))).OfType<LocalHit>();
+        var hits = assessed.Select(it => it with { IsInTitle = inTitle.Contains(it.Row.Id) }).ToArray();
+        var doesAnyFit = hits.Any(it => it.Fit == HitFit.Fits && (it.Row.Kind != ThingKind.Centre || it.IsInTitle));
         return
         [
             .. hits.Where(it => !doesAnyFit || PassesFilters(it) || named.Contains(it.Row.Id))
                 .OrderBy(it => it.Fit)
                 .ThenByDescending(it => named.Contains(it.Row.Id))
                 .ThenBy(it => it.Distance ?? int.MaxValue)
-                .ThenByDescending(it => inTitle.Contains(it.Row.Id)),
+                .ThenByDescending(it => it.IsInTitle)
+                .ThenByDescending(it => it.FirstDate?.Place.IsOnline == true)
+                .ThenBy(it => it.FirstDate?.Starts),
         ];
     }
 

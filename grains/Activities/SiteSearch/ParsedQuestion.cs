@@ -15,15 +15,9 @@ internal sealed record ParsedQuestion(
     /// <summary>The words without hits, which were replaced or taken for a place.</summary>
     public ImmutableArray<QuestionWord> Missed { get; init; } = [];
 
-    /// <summary>The needs that were searched for instead of the words.</summary>
-    public ImmutableArray<Need> Needs { get; init; } = [];
-
-    /// <summary>The words that were left out, because they name none of those needs.</summary>
-    public ImmutableArray<QuestionWord> Omitted { get; init; } = [];
-
     public bool HasFilter => Place is not null || !Days.Dates.IsEmpty;
 
-    public bool IsRewritten => !Needs.IsEmpty || Typed.Except(Words).Any(it => !it.IsStopWord);
+    public bool IsRewritten => Typed.Except(Words).Any(it => !it.IsStopWord);
 
     public static ParsedQuestion Literal(ImmutableArray<QuestionWord> typed) =>
         new(typed, typed, Place: null, AskedDays.None);

@@ -10,15 +10,17 @@ internal sealed class QuestionParser(SearchScope scope, CentreDirectory director
     /// <summary>Each can cost a search.</summary>
     private const int MaxPlaceCandidates = 2;
 
+    /// <param name="given">The place from the form's own field, which applies unless the words name one.</param>
     public async Task<ParsedQuestion> Parse(
         ImmutableArray<QuestionWord> typed,
+        AskedPlace? given,
         DateOnly today,
         CancellationToken cancellation
     )
     {
         var days = AskedDays.Read(typed, today);
         var rest = typed.RemoveRange(days.Words);
-        ParsedQuestion question = new(typed, rest.RemoveAll(it => !it.IsSubject), Place: null, days);
+        ParsedQuestion question = new(typed, rest.RemoveAll(it => !it.IsSubject), given, days);
 
         // "AA" and "min son" are no villages.
         var places = AskedPlace.FindCandidates(rest).Where(it => !it.Words.All(needs.Includes));
@@ -30,14 +32,17 @@ internal sealed class QuestionParser(SearchScope scope, CentreDirectory director
             }
 
             // "Yoga i Ski" means the town, although other texts are about skiing.
-            var asWords = FollowsWordForNear(typed, place.Words[0]) ? question.Words : place.Words;
-            if (!await scope.HasMatch(ParsedQuestion.MatchAll(asWords), cancellation))
+            var followsNear = FollowsWordForNear(typed, place.Words[0]);
+            var hasCentre = directory.CentresById.Values.Any(it => it.Location == place.Sought.Place);
+            var asWords = followsNear || hasCentre ? question.Words : place.Words;
+            var canBePlace = given is null || followsNear;
+            if (canBePlace && !await scope.HasMatch(ParsedQuestion.MatchAll(asWords), cancellation))
             {
                 return question.WithPlace(place).WithMissed(place.Words[0]);
             }
         }
 
-        return question.IsRewritten ? question : ParsedQuestion.Literal(typed);
+        return question.IsRewritten ? question : question with { Words = typed };
     }
 
     /// <summary>Many centres are called like a village or a district somewhere else.</summary>

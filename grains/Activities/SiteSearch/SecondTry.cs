@@ -77,6 +77,10 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
             : compounds.Aggregate(question, (split, it) => split.WithReplaced(it.Word, string.Join(' ', it.Parts)));
     }
 
+    /// <summary>For a word with hits only elsewhere: the town's group for "angst" is called "Angstringen".</summary>
+    public static ParsedQuestion? AsPrefix(ParsedQuestion question) =>
+        question.Words is [var word] && CanBeReplaced(word) ? question.WithReplaced(word, $"{word.Key}*") : null;
+
     private static bool CanBeReplaced(QuestionWord word) =>
         word.Key.Length is >= MinWordLength and <= MaxWordLength && word.Key.All(char.IsLetter);
 

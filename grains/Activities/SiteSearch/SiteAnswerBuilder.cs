@@ -21,10 +21,16 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
         var question = hits.Question;
         var doors = sources.Directory.OpenCentresAt(request.Now);
 
-        // A later page continues only one of the two lists.
-        LocalHit[] local = request.After is null
-            ? [.. hits.Local.Skip(request.LocalOffset).Take(HitFinder.PageSize)]
-            : [];
+        // With a filter, a later page continues only one of the two lists.
+        LocalHit[] local =
+            request.After is null || !question.HasFilter
+                ?
+                [
+                    .. hits
+                        .Local.Skip(request.LocalOffset)
+                        .Take(request.After is null ? HitFinder.PageSize : int.MaxValue),
+                ]
+                : [];
         var others = request.LocalOffset == 0 ? hits.Others : [];
         var things = await results.Read(
             [.. local.Select(it => it.Row), .. others],
@@ -33,7 +39,10 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
             cancellation
         );
         var localHits = local.Zip(things, (hit, thing) =>
-            new SiteHit(thing, hit.Fit, hit.Distance, hit.Dates.FirstOrDefault(), DoorOf(thing))
+            new SiteHit(thing, hit.Fit, hit.Distance, hit.FirstDate, DoorOf(thing))
+            {
+                Offering = thing.Kind == ThingKind.Offering ? sources.FindOffering(new(thing.Id))?.View : null,
+            }
         );
         var otherHits = others.Zip(things[local.Length..], (row, thing) =>
             new SiteHit(
@@ -50,7 +59,7 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
             LocalHits = await WithCurrentSeats([.. localHits], cancellation),
             NextLocalOffset = local.Length > 0 && localEnd < hits.Local.Length ? localEnd : null,
             Hits = [.. otherHits],
-            Next = others.IsEmpty ? null : hits.Next,
+            Next = request.LocalOffset == 0 ? hits.Next : null,
             Agenda = question.Words.IsEmpty ? await ReadAgenda(new(sources, question, request.Now), cancellation) : [],
         };
 
@@ -67,15 +76,27 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
             question.Days.Dates,
             question.Days.IsEvening,
             place?.Sought.ToNearestCentresResult(doors.StatusesByDistanceFrom(place.Sought.Place)),
-            TypedPlace: place is null ? null : request.Text[place.Words[0].Start..place.Words[^1].End],
+            RemovePlace(request.Text, question),
             question.IsRewritten,
-            MissedWords: [.. question.Missed.Select(it => it.Text)],
             NamesakeOf(hits)?.Name
         )
         {
-            Needs = [.. question.Needs.Select(it => it.Name)],
-            OmittedWords = [.. question.Omitted.Select(it => it.Text).Distinct()],
+            Needs = [.. hits.Needs.Select(it => it.Name)],
+            AreTextsFirst = hits.AreTextsFirst,
         };
+    }
+
+    /// <summary>Also removes the word that introduces the place: "bolig i Skien" becomes "bolig".</summary>
+    private static string RemovePlace(string text, ParsedQuestion question)
+    {
+        if (question.Place?.Words is not [var first, ..] name)
+        {
+            return text;
+        }
+
+        var before = question.Typed.TakeWhile(it => it != first).LastOrDefault();
+        var start = before is { Key: "i" or "på" or "nær" or "in" or "near" } ? before.Start : first.Start;
+        return (text[..start].TrimEnd() + text[name[^1].End..]).Trim(' ', ',', ':');
     }
 
     /// <summary>Many words are nearly the name of a village, so that is offered only if nothing else was found.</summary>

@@ -1,5 +1,4 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.OpenDoors.HelpWords;
 using NetworkBackend.Places;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Search;
@@ -26,41 +25,36 @@ internal sealed class SiteSearchQueries(
     {
         var sources = await agenda.CurrentDirectory(cancellation);
         var scope = await SearchScope.Load(index, readModel, [new Clause.Term(SearchLabelTerms.Public)], cancellation);
-        var hits = await FindHits(question, scope, sources, cancellation);
-        return await answers.Build(question, hits, sources, cancellation);
+        var typed = QuestionWord.Split(question.Text);
+        var needs = AskedNeeds.Read(typed);
+        var hits = await FindHits(question, typed, needs, scope, sources, cancellation);
+        var answer = await answers.Build(question, hits, sources, cancellation);
+        return answer with { IsAboutViolence = needs.Threat != Threat.None };
     }
 
     private async Task<QuestionHits> FindHits(
         SiteQuestion request,
+        ImmutableArray<QuestionWord> typed,
+        AskedNeeds needs,
         SearchScope scope,
         AgendaSources sources,
         CancellationToken cancellation
     )
     {
         HitFinder finder = new(scope, sources, request);
-        var typed = QuestionWord.Split(request.Text);
+        var sought = request.Place is null ? null : PlaceLocator.FindSoughtPlace(request.Place);
+        var given = sought is null ? null : new AskedPlace(sought, Words: []);
         if (request.IsLiteral || typed.IsEmpty)
         {
-            return await finder.Find(ParsedQuestion.Literal(typed), cancellation);
+            return await finder.Find(ParsedQuestion.Literal(typed) with { Place = given }, cancellation);
         }
 
-        var needs = AskedNeeds.Read(typed);
         QuestionParser parser = new(scope, sources.Directory, needs);
-        var question = await parser.Parse(typed, Oslo.DayOf(request.Now), cancellation);
+        var question = await parser.Parse(typed, given, Oslo.DayOf(request.Now), cancellation);
         var first = await finder.Find(question, cancellation);
-
-        // A guess can do harm here: "han slår meg" must not find the course for those who hit.
-        if (HelpWordMatches.IsCrisis(request.Text))
-        {
-            return first;
-        }
-
         SecondTry secondTry = new(scope, titles, GrainFactory, needs);
         var best = await TryOtherSpellings(request.Text, first, finder, secondTry, cancellation);
-
-        // A cursor continues the hits of the words, which needs do not change.
-        NeedFinder needFinder = new(scope, sources, needs, request.Now);
-        return request.After is null ? await needFinder.PreferHitsOfNeeds(first, best, cancellation) : best;
+        return await new NeedFinder(scope, sources, needs, request).AddHitsOfNeeds(question, best, cancellation);
     }
 
     private static async Task<QuestionHits> TryOtherSpellings(
@@ -84,7 +78,7 @@ internal sealed class SiteSearchQueries(
             return first;
         }
 
-        var variant = SecondTry.SplitCompounds(question) ?? SecondTry.Respell(question);
+        var variant = SecondTry.SplitCompounds(question) ?? SecondTry.Respell(question) ?? SecondTry.AsPrefix(question);
         var nearer = variant is null ? first : await finder.Find(variant, cancellation);
         return nearer.DoesAnyFit ? nearer : first;
     }

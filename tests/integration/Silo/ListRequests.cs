@@ -291,7 +291,9 @@ internal static class ListRequests
         (typeof(ISearchQueries), "as a member of networks", it =>
             it.SearchQueries.Find(reader, new() { Words = "senter" }, null, PageSize, none)
         ),
-        (typeof(ISiteSearchQueries), "near a town", it => it.SiteSearchQueries.Answer(new("tur hamar", Noon), none)),
+        (typeof(ISiteSearchQueries), "near a town", it =>
+            it.SiteSearchQueries.Answer(new("tur hamar", Place: null, Noon), none)
+        ),
         (typeof(IPersonQueries), "staff", it => it.PersonQueries.Staff(reader, Owner, "per-00000100", PageSize, none)),
         (typeof(IWebhookQueries), "all, far on", it =>
             it.WebhookQueries.List(Caller.System, null, "w1500", PageSize, none)

@@ -11,14 +11,14 @@ namespace NetworkBackend.Tests.Site;
 public class LookingForHelp(RunningGateway gateway)
 {
     [Fact]
-    public async Task a_search_without_results_shows_emergency_and_helpline_numbers()
+    public async Task the_search_has_the_card_instead_of_the_help_bar_and_the_foot_has_the_police()
     {
         var page = await Page("/sok?q=xyzzyplugh");
-        Assert.Contains("Ingen treff", page.QuerySelector("[role=status]")!.TextContent, StringComparison.Ordinal);
-        Assert.Equal(
-            ["tel:113", "tel:116117", "tel:116123"],
-            page.QuerySelectorAll("main .sheet a").Select(it => it.GetAttribute("href"))
-        );
+        string[] numbers = ["tel:113", "tel:112", "tel:116117", "tel:116123"];
+
+        Assert.Null(page.QuerySelector(".help-bar"));
+        Assert.Equal(numbers, page.QuerySelectorAll(".urgent li a").Select(it => it.GetAttribute("href")));
+        Assert.Equal(numbers, page.QuerySelectorAll("footer .numbers a").Select(it => it.GetAttribute("href")));
     }
 
     [Fact]
@@ -42,10 +42,8 @@ public class LookingForHelp(RunningGateway gateway)
             (await gateway.Public.Get("/sentre?sted=selvmord+i+Hamar")).Header("Location")
         );
 
-    [Theory]
-    [InlineData("/sentre?sted=Longyearbyen")]
-    [InlineData("/sok?q=Longyearbyen")]
-    public async Task far_from_every_centre_phone_and_online_help_come_before_the_list_of_centres(string address)
+    [Fact]
+    public async Task far_from_every_centre_phone_and_online_help_come_before_the_list_of_centres()
     {
         await gateway.Operator.Put(
             $"/v1/centres/{gateway.UniqueName("hamar")}",
@@ -58,15 +56,13 @@ public class LookingForHelp(RunningGateway gateway)
             ("If-None-Match", "*")
         );
 
-        var far = (await Page(address)).QuerySelector("main .far:has(~ .doors)")!;
+        var far = (await Page("/sentre?sted=Longyearbyen")).QuerySelector("main .far:has(~ .doors)")!;
         Assert.Contains("Det er langt til nærmeste senter", far.TextContent, StringComparison.Ordinal);
         Assert.Equal(
             ["/tilbud?sted=Longyearbyen", "tel:116123"],
             far.QuerySelectorAll("a").Select(it => it.GetAttribute("href"))
         );
-        Assert.Null(
-            (await Page(address.Replace("Longyearbyen", "Hamar", StringComparison.Ordinal))).QuerySelector("main .far")
-        );
+        Assert.Null((await Page("/sentre?sted=Hamar")).QuerySelector("main .far"));
     }
 
     [Fact]

@@ -137,7 +137,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
         var (centre, id) = await Offering(title);
         var found = (await Page($"/sok?q={title}")).QuerySelector(".found .card")!;
         Assert.Equal($"/tilbud/{centre}-{id}", found.QuerySelector("a")!.GetAttribute("href"));
-        Assert.StartsWith("Tilbud", found.QuerySelector("p")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(" kl. ", found.QuerySelector("p")!.TextContent, StringComparison.Ordinal);
     }
 
     private async Task<(string Centre, string Id)> Offering(

@@ -197,18 +197,21 @@ public class FindingSomewhereToGoNow
                     Days: [],
                     IsEvening: false,
                     From(openCentres, home),
-                    TypedPlace: home,
+                    TextWithoutPlace: "",
                     IsRewritten: true,
-                    MissedWords: [],
                     NamesakePlace: null
                 );
-                var search = await Render<SearchPage>(new SearchPageModel(new() { Words = home }, answer), now);
+                SearchPageModel model = new(new() { Words = home }, answer, Help: [])
+                {
+                    Surroundings = new(Surroundings.DoorsAround(answer.Place!), Items: [], IsAnyNear: true),
+                };
+                var search = await Render<SearchPage>(model, now);
                 var nearestOpen = list.QuerySelector("section > p > b + a")?.GetAttribute("href");
 
                 Assert.Equal(lines, list.RowOf("vert")!.Paragraphs()[1..]);
                 Assert.Equal(isLit, list.RowOf("vert")!.ClassList.Contains("open"));
                 Assert.Equal(isLit ? "/sentre/vert" : null, nearestOpen);
-                Assert.Equal(isLit, search.RowOf("vert") is not null);
+                Assert.Equal(isLit, search.RowOf("vert")!.ClassList.Contains("open"));
                 Assert.Null(search.RowOf("fjern"));
                 Assert.Equal(
                     isLit,

@@ -33,7 +33,7 @@ public static partial class PageFrame
         StringBuilder html = new(
             $"<aside class=\"help-bar\" aria-label=\"{words.HelpNow}\"><div class=\"wrap\"><b>{words.HelpNow}</b>\n"
         );
-        foreach (var number in HelpNumbers.ForLanguage(words.Language))
+        foreach (var number in HelpNumbers.ForLanguage(words.Language).Where(it => it.ShortLabel is not null))
         {
             html.Append(
                 CultureInfo.InvariantCulture,
@@ -50,7 +50,7 @@ public static partial class PageFrame
     /// <param name="here">The path of the page, to mark it in the menu.</param>
     /// <param name="addressIn">The same page in a language.</param>
     public static string HeaderHtml(SiteWords words, string name, string here, Func<SiteWords, string> addressIn) =>
-        HeaderHtml(words, name, SiteFiles.Mark, here, addressIn);
+        HeaderHtml(words, name, SiteFiles.Mark, here, addressIn, hasHelpBar: true);
 
     /// <summary>The same with the network's own logo, as HTML.</summary>
     internal static string HeaderHtml(
@@ -58,14 +58,16 @@ public static partial class PageFrame
         string name,
         string logo,
         string here,
-        Func<SiteWords, string> addressIn
+        Func<SiteWords, string> addressIn,
+        bool hasHelpBar
     )
     {
         var menu = MenuHtml(words, here);
+        var helpBar = hasHelpBar ? HelpBarHtml(words) : "";
         return $"""
             <a class="skip" href="#innhold">{words.SkipToContent}</a>
             {Icons}
-            {HelpBarHtml(words)}<header class="header"><div class="wrap">
+            {helpBar}<header class="header"><div class="wrap">
             <a class="brand" href="{new SiteLinks(words.Prefix).FrontPagePath}">{logo}{WebUtility.HtmlEncode(name)}</a>
             <nav class="menu" aria-label="{words.Menu}">{menu}</nav>
             {LanguageLinks.HeaderLinkHtml(words, addressIn)}

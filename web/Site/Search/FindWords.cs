@@ -1,3 +1,5 @@
+using NetworkBackend.Agendas;
+using NetworkBackend.OpenDoors;
 using NetworkBackend.Search;
 using NetworkBackend.SiteSearch;
 using NetworkBackend.Web.Layout;
@@ -11,36 +13,61 @@ internal static class FindWords
 {
     extension(SiteWords words)
     {
-        public string SearchFor => words[
-            "Søk etter et sted, en aktivitet eller et ord",
-            "Søk etter ein stad, ein aktivitet eller eit ord",
-            "Search for a place, activity or topic"];
+        public string MoreNumbers => words["Flere numre", "Fleire nummer", "More lines"];
+        public string MoreNumbersToCall => words["Flere numre du kan ringe", "Fleire nummer du kan ringe", "More lines you can call"];
+        public string WhatAreYouLookingFor => words["Hva leter du etter?", "Kva leitar du etter?", "What are you looking for?"];
+        public string AskForPlace => words["Hvor er du?", "Kvar er du?", "Where are you?"];
+        public string PlaceHint => words["Sted eller postnummer", "Stad eller postnummer", "Town or postcode"];
+        public string WhichPlace => words[
+            "Hvilket sted mener du? Skriv et postnummer, en by eller en kommune.",
+            "Kva stad meiner du? Skriv eit postnummer, ein by eller ein kommune.",
+            "Which place do you mean? Enter a postcode, town or municipality."];
+        public string SayWhereYouAre => words[
+            "Skriv hvor du er, og se alt i nærheten", "Skriv kvar du er, og sjå alt i nærleiken", "Say where you are to see everything nearby"];
+        public string WhatThereIsNear => words["Dette finnes nær", "Dette finst nær", "What there is near"];
         public string OpenNow => words["Åpent nå", "Ope no", "Open now"];
-        public string HitsOn => words["treff på", "treff på", "found for"];
-        public string MoreThan => words["Flere enn", "Fleire enn", "More than"];
-        public string WeSearchedFor => words["Vi søkte etter", "Vi søkte etter", "We searched for"];
-        public string IfLifeIsInDanger => words["Er det fare for liv, ring", "Er det fare for liv, ring", "If someone’s life is in danger, call"];
-        public string NothingSuited => words["Ingen tilbud passet til", "Ingen tilbod passa til", "We found no exact match for"];
-        public string WeUnderstood => words["Vi forsto søket som", "Vi forstod søket som", "We took your search to mean"];
-        public string MaySuitYou => words["Dette kan passe", "Dette kan passe", "These may suit you"];
-        public string WhatIsOnThen => words["det som skjer", "det som skjer", "what’s on"];
-        public string CentresToGoTo => words["sentre", "senter", "centres"];
-        public string InTheEvening => words["om kvelden", "om kvelden", "in the evening"];
+        public string ByAppointment => words["Etter avtale", "Etter avtale", "By appointment"];
         public string SearchAsTyped => words["Søk ordrett etter", "Søk ordrett etter", "Search exactly for"];
-        public string NothingOnOffer => words["Vi fant ingen tilbud", "Vi fann ingen tilbod", "We found nothing to attend"];
-        public string Matching => words["med", "med", "for"];
         public string SeeCentresNear => words["Se sentre nær", "Sjå senter nær", "See centres near"];
         public string NewsAndOtherPages => words["Nyheter og andre sider", "Nyheiter og andre sider", "News and other pages"];
-        public string PagesThatMention => words["Sider som nevner", "Sider som nemner", "Pages that mention"];
-        public string NothingFound => words["Ingen treff på", "Ingen treff på", "Nothing found for"];
-        public string TryInstead => words[
-            "Prøv færre eller andre ord, eller gå til:",
-            "Prøv færre eller andre ord, eller gå til:",
-            "Many pages are in Norwegian only. Try fewer or Norwegian words, or go to:"];
+        private string ChildrensLine => words[
+            "Alarmtelefonen for barn og unge", "Alarmtelefonen for barn og unge", "Helpline for children and young people"];
         public string MoreResults => words["Flere treff", "Fleire treff", "More results"];
 
+        public ImmutableArray<FoundHelp> ViolenceLines() =>
+        [
+            new(HelpKind.Telephone, "116 006", words["Vold- og overgrepslinjen", "Vald- og overgrepslinja", "Helpline for violence and abuse"], ""),
+            new(HelpKind.Telephone, "116 111", words.ChildrensLine, ""),
+        ];
+
+        public ImmutableArray<FoundHelp> FurtherLines() =>
+        [
+            .. words.ViolenceLines(),
+            new(HelpKind.Telephone, "22 40 00 40", "Kirkens SOS", words["Noen å snakke med", "Nokon å snakke med", "Someone to talk to"]),
+        ];
+
+        /// <summary>Says how a question was understood, e.g. "Vi søkte etter «yoga» nær Hamar."</summary>
+        public string DescribeSearch(SiteAnswer answer, DateOnly today)
+        {
+            var subjects = answer.Needs.Select(words.NameOf).Prepend(answer.Words).Where(it => it.Length > 0).Distinct(StringComparer.OrdinalIgnoreCase);
+            var subject = answer.Words is ""
+                ? words["det som finnes", "det som finst", "what there is"]
+                : words.JoinWithAnd([.. subjects.Select(words.InQuotationMarks)]);
+            return $"{words["Vi søkte etter", "Vi søkte etter", "We searched for"]} {subject} {words.DescribeFilters(answer, today)}".TrimEnd() + ".";
+        }
+
+        /// <summary>For example "I dag kl. 18" or "Tirsdag 19. januar kl. 12".</summary>
+        public string DescribeStart(Occurrence date, SiteContext at)
+        {
+            var starts = NorwegianDates.ToLocal(date.Starts);
+            var day = date.Day.DayNumber - at.Today.DayNumber is 0 or 1
+                ? NorwegianDates.Capitalise(NorwegianDates.FormatRelativeDay(starts, words, at.Now))
+                : NorwegianDates.FormatDateWithWeekday(starts, words, at.Today);
+            return date.Precision == TimePrecision.Exact ? $"{day} {words.AtClock} {NorwegianDates.FormatTime(starts, words)}" : day;
+        }
+
         /// <summary>Says the place and the days of a question, e.g. "nær Hamar tirsdag 5. januar"; empty without them.</summary>
-        public string DescribeFilters(SiteAnswer answer, DateOnly today)
+        private string DescribeFilters(SiteAnswer answer, DateOnly today)
         {
             var days = answer.Days.Select(it => NorwegianDates.FormatDateWithWeekday(it.ToDateTime(default), words, today));
             var isRange = answer.Days is [var first, _, _, .., var last] && first.AddDays(answer.Days.Length - 1) == last;
@@ -49,22 +76,38 @@ internal static class FindWords
             [
                 answer.Place is { } place ? $"{words.Near} {place.Name}" : null,
                 answer.Days.IsEmpty ? null : words[listedDays.ToLowerInvariant(), listedDays.ToLowerInvariant(), $"on {listedDays}"],
-                answer.IsEvening ? words.InTheEvening : null,
+                answer.IsEvening ? words["om kvelden", "om kvelden", "in the evening"] : null,
             ];
             return string.Join(' ', parts.OfType<string>());
         }
 
-        /// <summary>Null for the hits that fit, whose heading is the place and the days.</summary>
-        public string? HeadingOf(HitFit fit) => fit switch
+        /// <summary>A heading names the subject, and never says that something fits.</summary>
+        public string HeadingOf(HitFit fit, SiteAnswer answer) => fit switch
         {
-            HitFit.Online => words.FromWhereverYouAre,
             HitFit.OtherDay => words["Til andre tider", "Til andre tider", "At other times"],
             HitFit.Elsewhere => words["Andre steder", "Andre stader", "In other places"],
             HitFit.Over => words.NoMoreDates,
-            _ => null,
+            _ => words.HeadingOfSubject(answer),
         };
 
-        public string NameOf(NeedName need) => words[need.Bokmal, need.Nynorsk, need.English];
+        private string HeadingOfSubject(SiteAnswer answer)
+        {
+            var where = answer.Place is null ? words[" i hele landet", " i heile landet", " across Norway"] : "";
+            if (answer.Needs is not [var first, .. var others])
+            {
+                var subject = words.InQuotationMarks(answer.Words.Replace("*", "", StringComparison.Ordinal));
+                return answer.Words is ""
+                    ? words["Treff", "Treff", "Results"]
+                    : words[$"Treff på {subject}{where}", $"Treff på {subject}{where}", $"Results for {subject}{where}"];
+            }
+
+            var name = words.NameOf(first) + (others.IsEmpty ? "" : words[" med mer", " med meir", " and more"]);
+            return first.IsTopic
+                ? words[$"Tilbud om {name}{where}", $"Tilbod om {name}{where}", $"About {name}{where}"]
+                : words[$"Tilbud{where}: {name}", $"Tilbod{where}: {name}", $"On offer{where}: {name}"];
+        }
+
+        private string NameOf(NeedName need) => words[need.Bokmal, need.Nynorsk, need.English];
 
         public string DeadlineOfHit(string date) => words[$"frist {date}", $"frist {date}", $"deadline {date}"];
 

@@ -13,9 +13,6 @@ namespace NetworkBackend.Web.Search;
 /// <summary>Renders the search page.</summary>
 internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
 {
-    private const string EmergencyNumber = "113";
-    private const int DoorsShown = 3;
-
     public static SiteMenuEntry MenuEntry { get; } = new(6, it => it.Search, it => it.Search);
 
     public ImmutableArray<string> RootSegments => ["sok"];
@@ -34,72 +31,34 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
 
     private async Task<Outcome<SitePage>> RunSearch(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        var model =
-            query.Words is { } words && words.Any(char.IsLetterOrDigit)
-                ? await AnswerQuestion(words, at, query, cancellation)
-                : new SearchPageModel(query, Answer: null)
-                {
-                    HelpAboveResults = HelpNumbersAsResults(at.Words.Language),
-                };
+        var words = query.Words ?? "";
+        SiteQuestion question = new(words, query.Place, at.Now, query.IsLiteral, query.AfterFound, query.LocalOffset);
+        var found = await grains.SiteSearchQueries.Answer(question, cancellation);
+        var answer = await RemoveDuplicateAnnouncements(found, cancellation);
 
-        // Somebody who has found a centre, or named a town, needs no open centre at the other end of the country.
-        var hasFoundCentre =
-            !model.ShowsCentresFirst && model.AllHits is [{ Door: not null, Thing.Title.Marks: not [] }, ..];
-        var knowsWhereToGo = hasFoundCentre || model.Answer is { Place: not null };
-        if (!model.HelpAboveResults.IsEmpty && !knowsWhereToGo)
+        // Somebody may write her trouble where the place is asked for.
+        var typed = OpenCentresOnPages.IsMoreThanPlaceName(query.Place, answer.Place)
+            ? $"{words} {query.Place}"
+            : words;
+        var help = await grains.HelpWordQueries.Find(typed, at.Words.Language, cancellation);
+        SearchPageModel model = new(query, answer, help);
+        if (question.IsFirstPage)
         {
             model = model with
             {
-                CentresToVisit = await grains.DoorQueries.ToVisit([], DoorsShown, at.Now, cancellation),
+                Answer = WithFixedPage(answer, words, at),
+                Surroundings = await Surroundings.Load(answer, grains, at, cancellation),
+                MatchingMembers = await FoundMember.FindByName(words, grains, at, cancellation),
             };
         }
 
         var page = await renderer.RenderSitePage<SearchPage>(at, model);
-        var doorsOfHits = model.AllHits.Select(it => it.Door).OfType<Door>();
+        var doorsOfHits = answer.LocalHits.Select(it => it.Door).OfType<Door>();
         return page.WithExpiryAtStatusChange([
-            .. model.CentresToVisit,
-            .. model.Answer?.Place?.Doors ?? [],
+            .. model.Surroundings?.Doors ?? [],
+            .. answer.Place?.Doors ?? [],
             .. doorsOfHits,
         ]);
-    }
-
-    private async Task<SearchPageModel> AnswerQuestion(
-        string words,
-        SiteContext at,
-        PageQuery query,
-        CancellationToken cancellation
-    )
-    {
-        SiteQuestion question = new(words, at.Now, query.IsLiteral, query.AfterFound, query.LocalOffset);
-        var answer = await grains.SiteSearchQueries.Answer(question, cancellation);
-        SearchPageModel model = new(query, await RemoveDuplicateAnnouncements(answer, cancellation));
-        if (!question.IsFirstPage)
-        {
-            return model;
-        }
-
-        model = model with
-        {
-            Answer = WithFixedPage(model.Answer!, words, at),
-            MatchingMembers = await FoundMember.FindByName(words, grains, at, cancellation),
-        };
-
-        // Help words are read from the whole question. Words that no text has may be distress that no list foresees.
-        var help = await grains.HelpWordQueries.Find(words, at.Words.Language, cancellation);
-        var isGuess = !answer.MissedWords.IsEmpty || !answer.Needs.IsEmpty;
-        var needsAllNumbers = model.HasNoResults || model.HasNoSubject || model.HasHitsOnlyInsideResponses || isGuess;
-        var numbers = HelpNumbersAsResults(at.Words.Language)
-            .Where(it => needsAllNumbers || (!help.IsEmpty && it.Target == EmergencyNumber));
-        return model with
-        {
-            HelpAboveResults =
-            [
-                .. help.UnionBy(numbers, it =>
-                    it.Kind == HelpKind.Telephone ? TelephoneNumber.ToDiallable(it.Target) : it.Target
-                ),
-            ],
-            IsCrisis = help.Any(it => it.Target == EmergencyNumber),
-        };
     }
 
     /// <summary>A fixed page is not in the index until an editor writes it, so it is found by its title.</summary>
@@ -111,28 +70,11 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
             where
                 words.Equals(title, StringComparison.OrdinalIgnoreCase)
                 && answer.Hits.All(it => it.Thing.Id != id.Value)
-            let page = new FoundThing(
-                ThingKind.Page,
-                id.Value,
-                Date: null,
-                StaticPages.FixedLanguageOf(id) ?? at.Words.Language,
-                Title: new(title, []),
-                Snippet: new("", []),
-                Centres: [],
-                Networks: [],
-                Topics: [],
-                Place: new(Tier: 0, Number: 0)
-            )
+            let language = StaticPages.FixedLanguageOf(id) ?? at.Words.Language
+            let page = Surroundings.ToThing(ThingKind.Page, id.Value, title, language)
             select new SiteHit(page, HitFit.Fits, Distance: null, Date: null, Door: null);
         return answer with { Hits = [.. hits, .. answer.Hits] };
     }
-
-    private static ImmutableArray<FoundHelp> HelpNumbersAsResults(string language) =>
-        [
-            .. HelpNumbers
-                .ForLanguage(language)
-                .Select(it => new FoundHelp(HelpKind.Telephone, it.DisplayNumber, it.LongLabel, "")),
-        ];
 
     /// <summary>Removes the announcements of activities that are among the results themselves.</summary>
     private async Task<SiteAnswer> RemoveDuplicateAnnouncements(SiteAnswer answer, CancellationToken cancellation)

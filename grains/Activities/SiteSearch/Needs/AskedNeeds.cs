@@ -21,6 +21,8 @@ internal sealed record AskedNeeds(ImmutableArray<NeedMention> Mentions)
         select (Initial: initial, Candidate: (need, phrase))
     ).ToLookup(it => it.Initial, it => it.Candidate);
 
+    public Threat Threat { get; private init; }
+
     /// <summary>
     /// True if somebody asks about a relative's trouble. "Mannen min er død" and "yoga med søsteren min" are about the
     /// person who asks.
@@ -29,7 +31,7 @@ internal sealed record AskedNeeds(ImmutableArray<NeedMention> Mentions)
     {
         get
         {
-            if (!Has(NeedKind.Relatives) || Has(NeedKind.LifeEvents))
+            if (!Has(NeedKind.Relatives) || Has(NeedKind.LifeEvents) || Threat != Threat.None)
             {
                 return false;
             }
@@ -44,6 +46,15 @@ internal sealed record AskedNeeds(ImmutableArray<NeedMention> Mentions)
     {
         get
         {
+            if (Threat != Threat.None)
+            {
+                // Somebody who fears for a son who drinks is exposed to his trouble.
+                var hasOtherTrouble = NeedsOf(NeedKind.Troubles).Except([Need.Anxiety, Need.Anger]).Any();
+                return Threat == Threat.Fear && hasOtherTrouble
+                    ? [Need.OfAllRelatives, Need.Violence]
+                    : [Need.Violence];
+            }
+
             var subjects = NeedsOf(NeedKind.Troubles, NeedKind.LifeEvents, NeedKind.Wishes);
             if (IsRelativeAsking)
             {
@@ -78,7 +89,8 @@ internal sealed record AskedNeeds(ImmutableArray<NeedMention> Mentions)
         }
 
         var longest = mentions.Where(it => !mentions.Exists(it.IsPartOf));
-        return new([.. longest.OrderBy(it => Need.All.IndexOf(it.Need))]);
+        AskedNeeds needs = new([.. longest.OrderBy(it => Need.All.IndexOf(it.Need))]);
+        return needs with { Threat = ThreatWords.Read(typed, needs) };
     }
 
     public bool Has(NeedKind kind) => Mentions.Any(it => it.Need.Kind == kind);

@@ -31,6 +31,13 @@ internal sealed record Need(
     /// <summary>The need that every offering for relatives meets.</summary>
     public static Need OfAllRelatives { get; } = All.First(it => it.Kind == NeedKind.Relatives);
 
+    public static Need Anxiety { get; } = All.Single(it => it.Name.English == "anxiety");
+
+    public static Need Anger { get; } = All.Single(it => it.Name.English == "anger");
+
+    /// <summary>The need of those who are exposed to violence or abuse.</summary>
+    public static Need Violence { get; } = All.Single(it => it.Name.English == "violence and abuse");
+
     /// <summary>The needs of partners, parents and other kinds of relative.</summary>
     public static ImmutableArray<Need> Relationships { get; } =
     [.. All.Where(it => it.Kind == NeedKind.Relatives).Skip(1)];
@@ -65,7 +72,7 @@ internal sealed record Need(
 
         return new(
             kind,
-            new(bokmal, nynorsk, english),
+            new(bokmal, nynorsk, english, IsTopic: kind is NeedKind.Troubles or NeedKind.LifeEvents),
             [.. written.Split(',', Trimmed).Select(ParseWritten)],
             [.. typed.Split(',', Trimmed).Select(TypedPhrase.Parse)]
         );

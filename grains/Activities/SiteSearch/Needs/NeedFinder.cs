@@ -5,8 +5,8 @@ using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.SiteSearch;
 
-/// <summary>Answers a question with the offerings and activities that meet its needs, if its words find none.</summary>
-internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, AskedNeeds needs, DateTimeOffset now)
+/// <summary>Adds the offerings and activities that meet a question's needs to the hits of its words.</summary>
+internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, AskedNeeds needs, SiteQuestion request)
 {
     private static readonly Clause isOfferingOrActivity = new Clause.Any([
         new Clause.Term(SearchLabelTerms.KindTerm(ThingKind.Offering)),
@@ -21,38 +21,36 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
         .Split(' ')
         .ToFrozenSet(StringComparer.Ordinal);
 
-    /// <summary>Returns the hits of the words, unless the needs have better ones.</summary>
-    /// <param name="typed">The hits of the words as they were typed.</param>
-    /// <param name="best">Those hits, or the hits of another spelling.</param>
-    public async Task<QuestionHits> PreferHitsOfNeeds(
-        QuestionHits typed,
-        QuestionHits best,
+    /// <param name="typed">The question as it was typed.</param>
+    /// <param name="hits">The hits of its words, or of another spelling.</param>
+    public async Task<QuestionHits> AddHitsOfNeeds(
+        ParsedQuestion typed,
+        QuestionHits hits,
         CancellationToken cancellation
     )
     {
         // A town that was misspelt still applies.
-        var question = best.Question.Place is { } place ? typed.Question.WithPlace(place) : typed.Question;
-        if (!CanAnswer(question) || IsAnswered(question, best))
+        var question = hits.Question.Place is { } place ? typed.WithPlace(place) : typed;
+        if (!CanAnswer(question))
         {
-            return best;
+            return hits;
         }
 
-        var local = await FindOfferings(question, cancellation);
-        var isBetter = local is [{ Fit: HitFit.Fits }, ..] || best.Local.IsEmpty || needs.IsRelativeAsking;
-        if (local.IsEmpty || !isBetter)
-        {
-            return best;
-        }
+        // The words of "han blir sint og jeg er redd" stand in the text of the course for those who frighten others.
+        var direct = needs.Threat is Threat.Fear or Threat.Violence ? [] : hits.Local;
 
-        var understood = question with { Needs = needs.Sought, Omitted = needs.UnknownAmong(question.Words) };
-        var others = typed.Others.ExceptBy(local.Select(it => it.Row.Id), it => it.Id);
-        return new(
-            understood,
-            [.. typed.Criteria, .. needs.Sought.SelectMany(it => it.Written)],
-            local,
-            [.. others],
-            typed.Next
-        );
+        // A cursor continues the hits of the words, which needs do not change.
+        var local = request.After is null ? await FindOfferings(question, direct, cancellation) : direct;
+
+        // News and responses answer "rapport om ensomhet", but not "ensomhet" alone.
+        var hasOtherSubject = needs.UnknownAmong(question.Words).Any(it => !wordsOfDegree.Contains(it.Key));
+        return hits with
+        {
+            Criteria = [.. hits.Criteria, .. needs.Sought.SelectMany(it => it.Written)],
+            Local = local,
+            Needs = local.Length > direct.Length ? needs.Sought : [],
+            AreTextsFirst = hits.AreTextsFirst && hasOtherSubject,
+        };
     }
 
     /// <summary>Quotation marks ask for exact words, and "dans for unge" is no wish for anything for the young.</summary>
@@ -66,21 +64,11 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
         return needs.Sought[0].Kind != NeedKind.Circumstances || needs.UnknownAmong(question.Words).IsEmpty;
     }
 
-    /// <summary>News and responses answer "rapport om ensomhet", but not "ensomhet" alone.</summary>
-    private bool IsAnswered(ParsedQuestion question, QuestionHits hits)
-    {
-        var local = hits.Question.HasFilter ? hits.Local : Sort(question, hits.Others.Where(HitFinder.IsLocal));
-        if (local is [{ Fit: HitFit.Fits } first, ..])
-        {
-            return !needs.IsRelativeAsking || NeedRanking.IsForRelatives(first.Row, sources);
-        }
-
-        var hasOnlyTexts = local.IsEmpty && !hits.Others.IsEmpty;
-        var hasOtherSubject = needs.UnknownAmong(question.Words).Any(it => !wordsOfDegree.Contains(it.Key));
-        return hasOnlyTexts && hasOtherSubject;
-    }
-
-    private async Task<ImmutableArray<LocalHit>> FindOfferings(ParsedQuestion question, CancellationToken cancellation)
+    private async Task<ImmutableArray<LocalHit>> FindOfferings(
+        ParsedQuestion question,
+        ImmutableArray<LocalHit> direct,
+        CancellationToken cancellation
+    )
     {
         List<(Need Need, FoundRow Row)> matches = [];
         foreach (var need in needs.Sought.Concat(needs.Preferred))
@@ -102,7 +90,7 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
 
         if (hits.IsEmpty)
         {
-            return [];
+            return direct;
         }
 
         var inTitle = await Search(sought, SearchTiers.AnyFormInTitle, cancellation);
@@ -111,10 +99,11 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
             : await Search(Need.Relationships, SearchTiers.AnyFormAnywhere, cancellation);
         NeedRanking ranking = new(needs, sources, matches.ToLookup(it => it.Row.Id, it => it.Need))
         {
+            WithWords = [.. direct.Select(it => it.Row.Id)],
             WithNeedInTitle = [.. inTitle.Select(it => it.Id)],
             WithRelationship = [.. ofRelationships.Select(it => it.Id)],
         };
-        return ranking.Order(hits);
+        return ranking.Order(direct.UnionBy(hits, it => it.Row.Id));
     }
 
     /// <summary>
@@ -124,7 +113,7 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
     private ImmutableArray<LocalHit> Sort(ParsedQuestion question, IEnumerable<FoundRow> rows)
     {
         ImmutableArray<FoundRow> all = [.. rows];
-        LocalHitSorter sorter = new(sources, question, now);
+        LocalHitSorter sorter = new(sources, question, request.Now);
         var hits = sorter.Sort(all, inTitle: [], named: [.. all.Select(it => it.Id)]);
         var firstOmitted = hits is [{ Fit: HitFit.Fits }, ..] ? HitFit.Elsewhere : HitFit.Over;
         return hits.RemoveAll(it => it.Fit >= firstOmitted);

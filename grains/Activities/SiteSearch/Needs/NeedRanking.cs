@@ -6,7 +6,7 @@ using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.SiteSearch;
 
-/// <summary>Orders the offerings and activities that meet a question's needs. Pure.</summary>
+/// <summary>Orders the hits that have a question's words or meet its needs. Pure.</summary>
 /// <param name="needsById">The needs that each of them meets, the most important first.</param>
 internal sealed class NeedRanking(AskedNeeds needs, AgendaSources sources, ILookup<string, Need> needsById)
 {
@@ -19,28 +19,30 @@ internal sealed class NeedRanking(AskedNeeds needs, AgendaSources sources, ILook
         ForOthers,
     }
 
+    /// <summary>The ids of those that have all words of the question.</summary>
+    public required HashSet<string> WithWords { get; init; }
+
     /// <summary>The ids of those whose title has a word of a need.</summary>
     public required HashSet<string> WithNeedInTitle { get; init; }
 
     /// <summary>The ids of those that name partners, parents or another kind of relative.</summary>
     public required HashSet<string> WithRelationship { get; init; }
 
-    public static bool IsForRelatives(FoundRow row, AgendaSources sources) =>
-        AudienceOf(row, sources).Contains(ForWhom.Relatives);
-
-    public ImmutableArray<LocalHit> Order(ImmutableArray<LocalHit> hits) =>
+    public ImmutableArray<LocalHit> Order(IEnumerable<LocalHit> hits) =>
         [
             .. hits.OrderBy(it => it.Fit)
+                .ThenByDescending(it => it.IsInTitle && !needs.IsRelativeAsking)
                 .ThenBy(it => needs.IsRelativeAsking ? FitForRelative(it.Row) : FitForOneself(it.Row))
+                .ThenByDescending(it => WithWords.Contains(it.Row.Id) && it.Row.Kind != ThingKind.Centre)
                 .ThenByDescending(it => needs.CountMentionsOf(needsById[it.Row.Id]))
                 .ThenBy(it => it.Distance ?? int.MaxValue)
-                .ThenBy(it => Need.All.IndexOf(needsById[it.Row.Id].First()))
+                .ThenBy(it => Need.All.IndexOf(needsById[it.Row.Id].FirstOrDefault(Need.All[^1])))
                 .ThenByDescending(it => it.Row.Kind == ThingKind.Offering)
                 .ThenByDescending(it => WithNeedInTitle.Contains(it.Row.Id))
                 .ThenByDescending(it => needsById[it.Row.Id].Count()),
         ];
 
-    private static ForWhom[] AudienceOf(FoundRow row, AgendaSources sources) =>
+    private ForWhom[] AudienceOf(FoundRow row) =>
         row.Kind == ThingKind.Offering && sources.FindOffering(new(row.Id))?.View.Facts is { } facts
             ? [.. facts.ForWhom.Union(SuggestedTag.PeopleIn(facts.Tags ?? []))]
             : [];
@@ -58,13 +60,13 @@ internal sealed class NeedRanking(AskedNeeds needs, AgendaSources sources, ILook
             return AudienceFit.ForOtherRelatives;
         }
 
-        return AudienceOf(row, sources).Contains(ForWhom.Users) ? AudienceFit.Open : AudienceFit.Intended;
+        return AudienceOf(row).Contains(ForWhom.Users) ? AudienceFit.Open : AudienceFit.Intended;
     }
 
     /// <summary>Centres often file a group for the bereaved under relatives.</summary>
     private AudienceFit FitForOneself(FoundRow row)
     {
-        var audience = AudienceOf(row, sources);
+        var audience = AudienceOf(row);
         var isOpen = audience switch
         {
             [] => true,

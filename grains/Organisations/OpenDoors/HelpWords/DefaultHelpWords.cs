@@ -18,6 +18,10 @@ internal static class DefaultHelpWords
         "Mental Helse svarer heile døgnet. Du treng ikkje seie kven du er.",
         "Someone to talk to", "You can call Mental Helse day or night. You do not have to say who you are.");
 
+    private static readonly HelpTarget violence = new(
+        HelpKind.Telephone, "116 006", "Vold- og overgrepslinjen", "Hele døgnet.", "Vald- og overgrepslinja", "Heile døgnet.",
+        "Helpline for violence and abuse", "Open 24 hours.");
+
     private static readonly HelpTarget children = new(
         HelpKind.Telephone, "116 111", "Alarmtelefonen for barn og unge", "Hele døgnet, også for voksne som er bekymret.", null,
         "Heile døgnet, også for vaksne som er uroa.",
@@ -70,7 +74,7 @@ internal static class DefaultHelpWords
                 "hopeless", "burnout", "trauma", "ptsd", "eating disorder", "mental health", "struggling", "help", "talk someone", "talk somebody",
             ],
             [talk, centres]),
-        new(["bullying", "bullied", "violence", "violent", "abuse", "abused", "neglect"], [children, talk, centres]),
+        new(["bullying", "bullied", "violence", "violent", "abuse", "abused", "neglect"], [violence, children, talk, centres]),
         new(["carer", "carers", "next of kin", "bereaved", "refugee", "asylum", "homeless"], [centres, talk]),
         new(["referral", "gp", "waiting list", "treatment", "therapy", "therapist", "psychologist"], [withoutReferral, talk]),
         new(["open now", "open today", "opening hours", "nearest", "near me", "nearby", "somewhere to go"], [centres]),
@@ -96,7 +100,7 @@ internal static class DefaultHelpWords
                 "snakke med nokon", "noen å snakke med", "nokon å snakke med",
             ],
             [talk, centres]),
-        new(["mobbing", "mobba", "mobbet", "vold", "vald", "overgrep", "omsorgssvikt"], [children, talk, centres]),
+        new(["mobbing", "mobba", "mobbet", "vold", "vald", "overgrep", "omsorgssvikt", "krisesenter"], [violence, children, talk, centres]),
         new(["pårørende", "pårørande", "etterlatt", "etterlatte"], [centres, talk]),
         new(["henvisning", "henvist", "tilvising", "tilvist", "fastlege", "fastlegen", "venteliste", "behandling", "psykolog", "dps"], [withoutReferral, talk]),
         new(

@@ -23,14 +23,13 @@ public partial class AskingTheSite
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task the_page_names_the_need_and_keeps_the_help_box_and_the_api_reads_no_need(DatabaseKind kind)
+    public async Task the_page_names_the_need_and_the_api_reads_no_need(DatabaseKind kind)
     {
         var site = await sites.On(kind);
         var page = await site.Ask("nervous hamar", "/en");
 
         Assert.Equal(["Sosial angst"], TitlesIn(page));
-        Assert.Contains("We took your search to mean ‘anxiety’.", page.TextContent, StringComparison.Ordinal);
-        Assert.NotNull(page.QuerySelector(".sheet a[href='tel:113']"));
+        Assert.Equal("About anxiety", HeadingsIn(page)[0]);
         Assert.Empty(TitlesIn(await site.Open("/sok?q=nervous&ordrett=ja")));
         Assert.Empty((await site.Public.Get("/v1/search?q=nervous")).Items);
     }
@@ -42,7 +41,7 @@ public partial class AskingTheSite
         await site.AddNews("regnbyen", "Utredning om fobier");
 
         await site.Finds("fobier", "Sosial angst", "Utredning om fobier");
-        await site.Finds("utredning fobier", "Utredning om fobier");
+        await site.Finds("utredning fobier", "Utredning om fobier", "Sosial angst");
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -80,24 +79,51 @@ public partial class AskingTheSite
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task a_crisis_of_somebody_else_gets_the_crisis_box_and_no_second_try(DatabaseKind kind)
+    public async Task in_a_crisis_centres_stand_before_the_offerings_of_the_need(DatabaseKind kind)
     {
         var site = await sites.On(kind);
-        string[] questions =
+        var page = await site.Ask("mistet broren min i selvmord i fjor");
+
+        Assert.Equal(["Steder å gå", "Tilbud om sorg i hele landet"], HeadingsIn(page));
+        Assert.Equal(["Sorg på video", "Sorg og savn"], TitlesIn(page));
+        Assert.Equal("Steder å gå", HeadingsIn(await site.Open("/sok?q=yoga&sted=selvmord"))[0]);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_victim_gets_the_helplines_and_no_course_for_those_who_frighten_others(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        string[] added =
         [
-            "sønnen min sier han skal henge seg",
-            "dattera mi kutter seg og har angst",
-            "mannen min våkner ikke",
-            "pappa er sint og slår mamma",
-            "my brother wants to kill himself",
+            await site.AddOffering("kompasset", "Ta ansvar", "sun", body: "Når du blir sint, slår og gjør andre redd."),
+            await site.AddOffering("kompasset", "Trygg igjen", "sun", body: "For deg som er utsatt for vold."),
         ];
 
-        foreach (var question in questions)
+        foreach (var question in new[] { "han blir sint og jeg er redd", "han slår", "pappa er sint og slår mamma" })
         {
-            var page = await site.Ask(question);
-            Assert.Equal("113", TextsIn(page, "a")[0]);
-            Assert.Empty(TitlesIn(page));
+            await site.Finds(question, "Trygg igjen");
+            Assert.Equal(["116 006", "116 111"], TextsIn(await site.Ask(question), ".urgent + .urgent strong"));
         }
+
+        await site.Finds("jeg blir så sint", "Ta ansvar");
+        Assert.Empty(TextsIn(await site.Ask("jeg blir så sint"), ".urgent + .urgent"));
+        await site.EndOfferings(added);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_chance_hit_hides_no_offering_of_the_need(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        string[] added =
+        [
+            await site.AddOffering("kompasset", "Filmklubb", "sun", body: "Vi ser en film om insomnia og mareritt."),
+            await site.AddOffering("kompasset", "Søvnskolen", "sun"),
+            await site.AddOffering("kompasset", "Angstringen", "sun"),
+        ];
+
+        await site.Finds("insomnia tønsberg", "Filmklubb", "Søvnskolen", "Bedre søvn");
+        await site.FindsFirst("angst tønsberg", "Angstringen");
+        await site.EndOfferings(added);
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

@@ -14,19 +14,26 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.Finds("Elverum: yoga", "Yoga i skogen", "Yoga og pust");
         await site.Finds("yoga 5015", "Rolig yoga");
         await site.Finds("yoga near Bergen", "Rolig yoga");
-        Assert.Matches(@"Skogstua, Elverum, 2\d km$", TextsIn(await site.Ask("yoga hamar"), ".found .small")[1]);
+        Assert.Matches(
+            @"^I morgen kl. 10 · Elverum, 2\d km$",
+            TextsIn(await site.Ask("yoga hamar"), ".found h3 + p")[1]
+        );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task a_day_keeps_the_hits_that_are_on_then(DatabaseKind kind)
+    public async Task a_day_puts_the_hits_that_are_on_then_first(DatabaseKind kind)
     {
         var site = await sites.On(kind);
-        await site.Finds("yoga tirsdag", "Yoga og pust");
-        await site.Finds("yoga i morgon", "Yoga i skogen");
-        await site.Finds("yoga on Mondays", "Rolig yoga");
-        await site.Finds("yoga hamar onsdag", "Yoga i skogen");
-        await site.Finds("yoga 18. november", "Yoga i skogen");
-        Assert.Equal("Nær Bergen 9.–15. november", TextsIn(await site.Ask("yoga bergen neste uke"), "h2")[0]);
+        await site.FindsFirst("yoga tirsdag", "Yoga og pust");
+        await site.FindsFirst("yoga i morgon", "Yoga i skogen");
+        await site.FindsFirst("yoga on Mondays", "Rolig yoga");
+        await site.FindsFirst("yoga hamar onsdag", "Yoga i skogen");
+        await site.FindsFirst("yoga 18. november", "Yoga i skogen");
+        Assert.Contains(
+            "nær Bergen 9.–15. november.",
+            TextsIn(await site.Ask("yoga bergen neste uke"), ".searched")[0],
+            StringComparison.Ordinal
+        );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -58,11 +65,11 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         };
         await site.Operator.Put("/v1/centres/kompasset/hours", hours, ("If-None-Match", "*")).IsStatus(201);
 
-        Assert.Equal("Det som skjer", TextsIn(await site.Ask("tønsberg fredag"), "h2")[0]);
+        Assert.Equal("Det som skjer", HeadingsIn(await site.Ask("tønsberg fredag"))[0]);
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task nothing_near_or_on_the_day_is_said_before_other_hits(DatabaseKind kind)
+    public async Task hits_in_other_places_or_on_other_days_have_their_own_headings(DatabaseKind kind)
     {
         var site = await sites.On(kind);
         var id = await site.AddOffering("kompasset", "Bowling", "wed");
@@ -73,15 +80,9 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         var far = await site.Ask("kurs bergen");
         var cancelled = await site.Ask("bowling i morgen");
 
-        Assert.Equal(
-            ["Vi fant ingen tilbud med «kurs» nær Bergen", "Nærmest Bergen", "Andre steder"],
-            TextsIn(far, "h2")
-        );
-        Assert.Matches(@"Tønsberg, \d{3} km$", Assert.Single(TextsIn(far, ".found .small")));
-        Assert.Equal(
-            ["Vi fant ingen tilbud med «bowling» onsdag 4. november", "Til andre tider"],
-            TextsIn(cancelled, "h2")
-        );
+        Assert.Equal(["Dette finnes nær Bergen", "Andre steder"], HeadingsIn(far));
+        Assert.Matches(@"Tønsberg, \d{3} km$", Assert.Single(TextsIn(far, ".found h3 + p")));
+        Assert.Equal("Til andre tider", HeadingsIn(cancelled)[0]);
         Assert.Contains("11. november", Assert.Single(TextsIn(cancelled, ".found li")), StringComparison.Ordinal);
     }
 
@@ -104,11 +105,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
 
         await site.Finds("hva skjer i dag?", "Lesesirkel", "Svømming", "Sosial angst");
         await site.Finds("hamar i kveld", "Sosial angst", "Svømming");
-        Assert.StartsWith(
-            "Vi fant ingen tilbud nær Bergen",
-            TextsIn(await site.Ask("bergen i kveld"), "h2")[0],
-            StringComparison.Ordinal
-        );
+        Assert.Equal(["Dette finnes nær Bergen"], HeadingsIn(await site.Ask("bergen i kveld")));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -135,11 +132,6 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.Finds("kontakt", "Kontakt");
         await site.Finds("lesesirkel keramikk");
         await site.Finds("dansekurs");
-        Assert.DoesNotContain(
-            "Regnbyen",
-            (await site.Ask("Skogstua åpningstider")).TextContent,
-            StringComparison.Ordinal
-        );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -150,7 +142,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.Finds("yogakurs bergen", "Rolig yoga");
         await site.Finds("turgruppe hamar", "Tur på ski");
         await site.Finds("svømme", "Svømming");
-        await site.Finds("waffle walking", "Waffles and a walk");
+        Assert.Equal("Waffles and a walk", TitlesIn(await site.Ask("waffle walking"))[0]);
         await site.Finds("sosail angts", "Sosial angst");
         await site.Finds("joga bergn", "Rolig yoga");
         await site.Finds("rolgi joga bergn");
@@ -194,7 +186,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
     {
         var site = await sites.On(kind);
         var page = await site.Ask("joga hamar tomorrow", "/en");
-        var status = page.QuerySelector("[role=status]")!;
+        var status = page.QuerySelector(".searched")!;
         var literal = await site.Open(status.QuerySelector("a")!.GetAttribute("href")!);
 
         Assert.Contains(
@@ -202,35 +194,56 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
             status.TextContent,
             StringComparison.Ordinal
         );
-        Assert.Equal("Nothing found for ‘joga hamar tomorrow’", TextsIn(literal, "h2")[0]);
+        Assert.Empty(TitlesIn(literal));
         await site.Finds("yoga «hamar»");
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task help_stands_above_all_results(DatabaseKind kind)
+    public async Task every_question_gets_the_same_card_first_and_is_never_told_that_nothing_fits(DatabaseKind kind)
     {
         var site = await sites.On(kind);
-        var links = (await site.Ask("yoga")).QuerySelectorAll("a").Select(it => it.GetAttribute("href"));
-        Assert.Equal(["tel:116123", "tel:113"], links.Take(2));
-        Assert.Equal("113", TextsIn(await site.Ask("selvmord hamar"), "a")[0]);
-        Assert.Null((await site.Ask("yoga hamar")).QuerySelector(".sheet"));
-        foreach (
-            var question in new[]
-            {
-                "angst",
-                "hjelp hamar",
-                "vil dø i kveld",
-                "lei av å leve",
-                "jeg trenger noen",
-                "joga",
-                "helt rolig",
-                "tau",
-            }
-        )
+        string[] questions = ["", "***", "yoga", "selvmord hamar", "tauet henger klart", "kurs bergen", "engstelig"];
+        foreach (var question in questions)
         {
             var page = await site.Ask(question);
-            Assert.Equal("113", TextsIn(page, ".sheet a[href='tel:113'], .found a, a[href^='/sentre/']")[0]);
+            var links = page.QuerySelectorAll("a").Select(it => it.GetAttribute("href"));
+
+            Assert.Equal(["#hjelpetelefoner", "tel:113", "tel:112", "tel:116117", "tel:116123"], links.Take(5));
+            Assert.Equal(["116 006", "116 111"], TextsIn(page, "#hjelpetelefoner a").Take(2));
+            Assert.DoesNotMatch("(?i)ingen (treff|tilbud)|fant (ikke|ingen)", page.TextContent);
         }
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task the_place_has_a_field_to_which_a_town_in_the_question_moves(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        var moved = await site.Open("/sok?q=yoga+i+bergen&sted=Hamar");
+        var unknown = await site.Open("/sok?q=lesesirkel&sted=Xyzzyplugh");
+
+        Assert.Equal(["Yoga i skogen", "Yoga og pust"], TitlesIn(await site.Open("/sok?q=joga&sted=2406")));
+        Assert.Equal(["Tur på ski"], TitlesIn(await site.Open("/sok?q=ski&sted=Hamar")));
+        Assert.Equal(["Rolig yoga"], TitlesIn(moved));
+        Assert.Equal(["yoga", "Bergen"], moved.QuerySelectorAll("input").Select(it => it.GetAttribute("value")));
+        Assert.StartsWith("Hvilket sted mener du?", TextsIn(unknown, "[role=status]")[0], StringComparison.Ordinal);
+        Assert.Equal(["I dag kl. 13 · Hamar"], TextsIn(unknown, ".found h3 + p"));
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task everything_else_near_the_place_follows_the_hits_or_else_the_remote_offerings(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        var near = await site.Ask("svømming elverum");
+        var far = await site.Open("/sok?sted=Kirkenes");
+
+        Assert.Equal(["Treff på «svømming»", "Dette finnes nær Elverum"], HeadingsIn(near));
+        Assert.Equal(
+            ["Yoga i skogen", "Lesesirkel", "Sosial angst", "Tur på ski", "Sorg og savn", "Yoga og pust"],
+            TextsIn(near, ".around .hits h3")
+        );
+        Assert.Equal(["Nærmest Kirkenes"], HeadingsIn(far));
+        Assert.Equal(["Sorg på video"], TextsIn(far, ".around .hits h3"));
+        Assert.Equal(3, TextsIn(far, ".doors li").Length);
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

@@ -201,7 +201,6 @@ public class FindingAResponsesText
         var hit = Assert.Single(page.QuerySelectorAll(".found li")).TextContent;
         Assert.Contains(Excerpt, hit, StringComparison.Ordinal);
         Assert.Contains("Høring, frist 1. mars 2099", hit, StringComparison.Ordinal);
-        Assert.NotNull(page.QuerySelector("main .sheet a[href='tel:113']"));
         Assert.Single((await server.Gateway.Public.Get("/v1/responses?q=husleiegaranti utskriving")).Items);
         Assert.Single((await server.Gateway.Public.Get("/v1/responses?q=skolemat busskort")).Items);
         Assert.Empty((await server.Gateway.Public.Get("/v1/search?q=drosje")).Items);

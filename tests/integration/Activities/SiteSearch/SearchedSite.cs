@@ -130,6 +130,13 @@ internal sealed class SearchedSite(FreshDatabase database) : RunningGateway
         Assert.Equal($"{question}: {string.Join(" | ", titles)}", $"{question}: {string.Join(" | ", TitlesIn(page))}");
     }
 
+    /// <summary>Asserts the hits under the first heading, which are there and then.</summary>
+    public async Task FindsFirst(string question, params string[] titles)
+    {
+        var page = await Ask(question);
+        Assert.Equal(titles, TextsIn(page.QuerySelector(".found")!, "h3"));
+    }
+
     public async Task<int> CountIndexSearches(string question)
     {
         var index = (CountingIndex)Services.GetRequiredService<ISearchIndex>();
@@ -139,6 +146,9 @@ internal sealed class SearchedSite(FreshDatabase database) : RunningGateway
     }
 
     public static string[] TitlesIn(IElement page) => TextsIn(page, ".found h3, .days li a");
+
+    /// <summary>The headings between the form and the further help lines.</summary>
+    public static string[] HeadingsIn(IElement page) => TextsIn(page, "section.results h2");
 
     public static string[] TextsIn(IElement page, string selector) =>
         [.. page.QuerySelectorAll(selector).Select(it => it.TextContent.Trim())];

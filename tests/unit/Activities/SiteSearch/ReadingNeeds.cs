@@ -41,6 +41,22 @@ public class ReadingNeeds
     public void only_a_question_about_another_persons_trouble_is_a_relatives(string question, bool isRelative) =>
         Assert.Equal(isRelative, Read(question).IsRelativeAsking);
 
+    [Theory]
+    [InlineData("han blir sint og jeg er redd", "violence and abuse")]
+    [InlineData("redd for mannen min", "violence and abuse")]
+    [InlineData("eksen står utenfor og sier han skal drepe meg", "violence and abuse")]
+    [InlineData("pappa er sint og slår mamma", "violence and abuse")]
+    [InlineData("my boyfriend is angry and I am scared", "violence and abuse")]
+    [InlineData("samboeren drikker og blir voldelig", "violence and abuse")]
+    [InlineData("jeg er redd når han drikker", "family and friends | violence and abuse")]
+    [InlineData("jeg er redd hele tiden", "anxiety")]
+    [InlineData("redd for mitt eget sinne", "anxiety | anger")]
+    [InlineData("datteren min er redd", "family and friends | anxiety")]
+    [InlineData("sønnen min vil drepe seg", "family and friends")]
+    [InlineData("kjæresten slo opp", "separation and divorce")]
+    public void violence_or_fear_of_somebody_gives_only_the_needs_of_the_exposed(string question, string needs) =>
+        Assert.Equal(needs, string.Join(" | ", Read(question).Sought.Select(it => it.Name.English)));
+
     /// <summary>A word of a need is never taken for a place.</summary>
     [Fact]
     public void no_need_hides_a_place()

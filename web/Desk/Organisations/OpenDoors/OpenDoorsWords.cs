@@ -104,9 +104,9 @@ internal static class OpenDoorsWords
         public string HelpWords => words[
             "Ord som gir hjelp i søket", "Ord som gir hjelp i søket", "Help words in search"];
         public string HelpWordsLead => words[
-            "Når noen søker etter et av disse ordene, ser de hjelpen først. Alle sentrene deler listen. Ord om krise gir alltid 113, 116 117 og 116 123.",
-            "Når nokon søkjer etter eitt av desse orda, ser dei hjelpa først. Alle sentra deler lista. Ord om krise gir alltid 113, 116 117 og 116 123.",
-            "Anyone who searches for one of these words will see sources of help at the top of the results. The list is shared by all centres. Crisis words always bring up 113, 116 117 and 116 123."];
+            "Når noen søker etter et av disse ordene, står hjelpen under «Flere numre». Alle sentrene deler listen. Alle søk viser 113, 112, 116 117 og 116 123 først.",
+            "Når nokon søkjer etter eitt av desse orda, står hjelpa under «Fleire nummer». Alle sentra deler lista. Alle søk viser 113, 112, 116 117 og 116 123 først.",
+            "Anyone who searches for one of these words finds this help under ‘More lines’. The list is shared by all centres. Every search begins with 113, 112, 116 117 and 116 123."];
         public string WordsToFind => words[
             "Ord (ett på hver linje)", "Ord (eitt på kvar linje)", "Words (one per line)"];
         public string LeadsTo => words[

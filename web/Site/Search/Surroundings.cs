@@ -1,0 +1,87 @@
+using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Places;
+using NetworkBackend.Search;
+using NetworkBackend.SiteSearch;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Offerings;
+using NetworkBackend.Web.OpenDoors;
+
+namespace NetworkBackend.Web.Search;
+
+/// <summary>What there is around the visitor, whatever she asked, so that a gap in a word list hides nothing.</summary>
+/// <param name="Doors">The centres within reach, or else the nearest. Without a place, some open ones.</param>
+/// <param name="Items">The offerings and activities within reach that are no hits, or else the remote ones.</param>
+/// <param name="IsAnyNear">False if nothing is within reach, or she has named no place.</param>
+public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<SiteHit> Items, bool IsAnyNear)
+{
+    internal const int FewCentres = 3;
+
+    /// <summary>The page links to the whole agenda of the place.</summary>
+    private const int MaxItems = 200;
+
+    internal static async Task<Surroundings> Load(
+        SiteAnswer answer,
+        IGrainFactory grains,
+        SiteContext at,
+        CancellationToken cancellation
+    )
+    {
+        if (answer.Place is not { } place)
+        {
+            return new(await grains.DoorQueries.ToVisit([], FewCentres, at.Now, cancellation), [], IsAnyNear: false);
+        }
+
+        AgendaSelection selection = new(at.Today, at.Today.AddMonths(3))
+        {
+            Place = place.Name,
+            IsFromNow = true,
+            IsFirstOfEach = true,
+            WithoutCancelled = true,
+            WithAnyTime = true,
+        };
+        var agenda = await grains.AgendaQueries.Read(selection, after: null, MaxItems, cancellation);
+        SiteHit[] all =
+        [
+            .. agenda.Items.Select(it => ToHit(it, at)),
+            .. agenda.AnyTime.Select(it => ToHit(it, agenda.AnyTimeDistances?[it.Id], at)),
+        ];
+        var hasNearItems = all.Any(it => it.Fit == HitFit.Fits);
+        var others = all.Where(it => it.Fit == HitFit.Fits || !hasNearItems)
+            .ExceptBy(answer.LocalHits.Select(it => it.Thing.Id), it => it.Thing.Id);
+        var doors = DoorsAround(place);
+        return new(doors, [.. others.OrderBy(it => it.Distance)], hasNearItems || doors.Any(IsWithinReach));
+    }
+
+    internal static ImmutableArray<Door> DoorsAround(DoorsFromPlace place) =>
+        place.Doors.Any(IsWithinReach)
+            ? [.. place.Doors.Where(IsWithinReach)]
+            : OpenCentresOnPages.NearestToVisit(place.Doors, FewCentres);
+
+    /// <summary>A result that does not come from the index.</summary>
+    internal static FoundThing ToThing(ThingKind kind, string id, string title, string language) =>
+        new(kind, id, Date: null, language, new(title, []), new("", []), [], [], [], new(Tier: 0, Number: 0));
+
+    private static bool IsWithinReach(Door door) => door is { TakesVisitors: true, Distance: <= PlaceLocator.Reach };
+
+    private static SiteHit ToHit(Occurrence date, SiteContext at)
+    {
+        var entry = DayEntry.Of(date, at);
+        var kind = date.Activity is null ? ThingKind.Offering : ThingKind.Activity;
+        var thing = ToThing(kind, date.Activity?.Id.Value ?? date.Offering!.Id.Value, entry.Title, entry.TitleLanguage);
+        var fit = date.IsRemote ? HitFit.Online : HitFit.Fits;
+        return new(thing with { Centres = date.Centres }, fit, date.Distance, date, Door: null);
+    }
+
+    private static SiteHit ToHit(OfferingView offering, int? distance, SiteContext at)
+    {
+        var text = offering.TextInLanguage(at.Words);
+        var thing = ToThing(ThingKind.Offering, offering.Id.Value, text.Title, text.Language);
+        var fit = distance is null ? HitFit.Online : HitFit.Fits;
+        return new(thing with { Centres = [offering.Owner] }, fit, distance, Date: null, Door: null)
+        {
+            Offering = offering,
+        };
+    }
+}
