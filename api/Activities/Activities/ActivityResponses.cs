@@ -163,6 +163,10 @@ internal sealed partial record ActivityResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
+    /// <summary>True if the sign-up at <c>signUpUrl</c> has no seats left. Otherwise left out.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Full { get; init; }
+
     /// <summary>
     /// The ETag includes the number of seats, because registrations change the response but not the revision.
     /// </summary>
@@ -222,6 +226,7 @@ internal sealed partial record ActivityResponse(
             Members = ConsentResponse.ConsentsOfMembers(activity.Members),
             OwnerKind = ConsentResponse.KindOfOwner(activity.Members),
             RemovedFrom = NetworkRemovalResponse.From(activity.Removals),
+            Full = activity.IsFullElsewhere() ? true : null,
             Tag = EntityTag.Of(
                 activity.Revision,
                 $"{string.Join('.', activity.Pools.Select(pool => string.Create(CultureInfo.InvariantCulture, $"{pool.Taken}.{pool.Offered}.{pool.Waiting}.{pool.Attended}")))}{(activity.IsFull ? "-full" : "")}"

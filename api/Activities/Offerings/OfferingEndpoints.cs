@@ -333,7 +333,8 @@ internal sealed class OfferingEndpoints : IEndpoints
         Func<Task<Outcome<OfferingView>>> write
     )
     {
-        var problem = WeeklyErrors.CheckDaysExist(body.DateValuesByJsonPath()) ?? body.CheckCancellationsAreMeant();
+        var problem = WeeklyErrors.CheckDaysExist(body.DateValuesByJsonPath())
+            ?? WeeklyErrors.CheckCancellationsAreMeant(body.Exceptions ?? []);
         if (problem is not null)
         {
             return problem;

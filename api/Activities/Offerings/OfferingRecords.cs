@@ -97,20 +97,6 @@ internal abstract partial record OfferingFields : WeeklyRequest
     public override IEnumerable<(string Field, string? Day)> DateValuesByJsonPath() =>
         base.DateValuesByJsonPath().Append(("$.checked", Checked));
 
-    /// <summary>The problem with an exception that would cancel its days only because it omits <c>times</c>.</summary>
-    public Problem? CheckCancellationsAreMeant()
-    {
-        var unmeant = (Exceptions ?? [])
-            .Index()
-            .Where(it => it.Item is { HasTimes: false, Reason: null or "", AsUsual: false });
-        ImmutableArray<string> errors =
-        [
-            "is required without reason or asUsual: send an empty list to cancel the days",
-        ];
-        var fields = unmeant.Select(it => KeyValuePair.Create($"$.exceptions[{it.Index}].times", errors)).ToArray();
-        return fields.Length == 0 ? null : GatewayProblems.Shape.WithErrors(fields);
-    }
-
     public OfferingFacts ToFacts() =>
         AddTextsTo(
             new OfferingFacts(

@@ -37,6 +37,20 @@ internal static class WeeklyErrors
         return wrong.Length > 0 ? noSuchDay.WithErrors(wrong) : null;
     }
 
+    /// <summary>The problem with an exception that would cancel its days only because it omits <c>times</c>.</summary>
+    public static Problem? CheckCancellationsAreMeant(ImmutableArray<WeeklyExceptionRecord> exceptions)
+    {
+        var unmeant = exceptions
+            .Index()
+            .Where(it => it.Item is { HasTimes: false, Reason: null or "", AsUsual: false });
+        ImmutableArray<string> errors =
+        [
+            "is required without reason or asUsual: send an empty list to cancel the days",
+        ];
+        var fields = unmeant.Select(it => KeyValuePair.Create($"$.exceptions[{it.Index}].times", errors)).ToArray();
+        return fields.Length == 0 ? null : GatewayProblems.Shape.WithErrors(fields);
+    }
+
     /// <summary>The same problem with the field that it is about.</summary>
     public static Problem? WithFieldNamedByRefusal(this Problem? problem, Refusal? refusal) =>
         problem is null || refusal is null || !fields.TryGetValue(refusal.Code, out var field)

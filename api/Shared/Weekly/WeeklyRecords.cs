@@ -102,6 +102,16 @@ internal sealed record WeeklyTimeRecord
     /// <summary>Only in this week of each month, instead of <c>every</c>.</summary>
     public WeekOfMonth? OfMonth { get; init; }
 
+    /// <summary>
+    /// For an offering: the first day of this time alone, from whose week <c>every</c> then counts.
+    /// </summary>
+    [Day, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull), JsonPropertyName("from")]
+    public string? FirstDay { get; init; }
+
+    /// <summary>For an offering: the last day of this time alone. A time that has ended explains earlier dates.</summary>
+    [Day, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull), JsonPropertyName("until")]
+    public string? LastDay { get; init; }
+
     public WeeklyTime ToTime() =>
         new(
             [.. Days.Select(it => (DayOfWeek)it)],
@@ -110,7 +120,11 @@ internal sealed record WeeklyTimeRecord
             Every,
             OfMonth,
             Overnight
-        );
+        )
+        {
+            From = DayAttribute.ParseOrNull(FirstDay),
+            Until = DayAttribute.ParseOrNull(LastDay),
+        };
 
     public static WeeklyTimeRecord From(WeeklyTime time) =>
         new()
@@ -120,6 +134,8 @@ internal sealed record WeeklyTimeRecord
             Ends = TimeOfDayAttribute.FormatTime(time.Ends),
             Every = time.Every,
             OfMonth = time.OfMonth,
+            FirstDay = DayAttribute.FormatDayOrNull(time.From),
+            LastDay = DayAttribute.FormatDayOrNull(time.Until),
             Overnight = time.Overnight,
         };
 }
@@ -253,10 +269,19 @@ internal abstract record WeeklyRequest
 
     /// <summary>The fields with days.</summary>
     public virtual IEnumerable<(string Field, string? Day)> DateValuesByJsonPath() =>
+        [("$.from", From), ("$.until", Until), .. DaysByJsonPath(Times, Exceptions ?? [])];
+
+    /// <summary>The same within the times and the exceptions.</summary>
+    public static IEnumerable<(string Field, string? Day)> DaysByJsonPath(
+        ImmutableArray<WeeklyTimeRecord> times,
+        ImmutableArray<WeeklyExceptionRecord> exceptions
+    ) =>
         [
-            ("$.from", From),
-            ("$.until", Until),
-            .. (Exceptions ?? []).SelectMany(
+            .. times.SelectMany(
+                (time, index) =>
+                    new[] { ($"$.times[{index}].from", time.FirstDay), ($"$.times[{index}].until", time.LastDay) }
+            ),
+            .. exceptions.SelectMany(
                 (exception, index) =>
                     new[]
                     {

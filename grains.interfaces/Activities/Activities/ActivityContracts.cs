@@ -217,6 +217,13 @@ public sealed partial record ActivityProfile(
     [Text(2000, ErasedBy.Redaction, Kind = TextKind.Url, Public = true, KeptIfOmitted = true)] string? SignUpUrl = null
 )
 {
+    /// <summary>
+    /// True if the sign-up at <see cref="SignUpUrl"/> has no seats left, and otherwise null. In a change, null keeps it
+    /// as long as that link stays, and false takes it back.
+    /// </summary>
+    [Id(0)]
+    public bool? IsSignUpFull { get; init; }
+
     /// <summary>True if people who sign up are asked this.</summary>
     public bool Asks(SignUpQuestion question) => Questions?.Contains(question) == true;
 

@@ -136,7 +136,14 @@ public sealed partial record ActivityChange(
         }
 
         var baseProfile = wholeProfile ?? now;
-        return baseProfile is { } profile && Fields is { } fields ? fields.Applied(profile) : wholeProfile;
+        var changed = baseProfile is { } profile && Fields is { } fields ? fields.Applied(profile) : wholeProfile;
+        if (changed is null)
+        {
+            return null;
+        }
+
+        var staysFull = now?.IsSignUpFull == true && changed.SignUpUrl == now.SignUpUrl;
+        return changed with { IsSignUpFull = Profile?.IsSignUpFull ?? staysFull ? true : null };
     }
 
     /// <summary>On how many days somebody has to be there for a certificate; 0 for no such limit.</summary>

@@ -114,8 +114,11 @@ public sealed partial record ActivityView(
     public bool TakesSignUps(DateTimeOffset now)
     {
         var hasClosed = (SignUpCloses ?? Starts) <= now || IsOver(now);
-        return HasOpenedSignUp() && !hasClosed;
+        return HasOpenedSignUp() && !hasClosed && !IsFullElsewhere();
     }
+
+    /// <summary>True if people sign up on another website, which has no seats left.</summary>
+    public bool IsFullElsewhere() => HasOpenedSignUp() && Profile is { SignUpUrl: not null, IsSignUpFull: true };
 
     /// <summary>True if sign-up was opened, here or elsewhere, also if its deadline has passed.</summary>
     public bool HasOpenedSignUp() =>

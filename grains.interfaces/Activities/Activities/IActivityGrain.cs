@@ -13,6 +13,7 @@ public interface IActivityGrain
     : IActivityPlanning,
         IActivityDays,
         IActivityEditing,
+        IActivityReconciling,
         IActivityErasure,
         IActivityCoOrganising,
         IActivityAnnouncing,

@@ -47,6 +47,9 @@ public enum OccurrenceCause
 
     /// <summary>The centre in whose house it is has said no.</summary>
     HostDeclined,
+
+    /// <summary>The calendar that it follows has a change that waits for staff, or no longer confirms it.</summary>
+    Unconfirmed,
 }
 
 /// <summary>What somebody does to take part.</summary>

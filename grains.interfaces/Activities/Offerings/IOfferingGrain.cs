@@ -109,6 +109,27 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
     [Alias("follow")]
     Task Follow(Command command, WatchedChange change, CancellationToken cancellation);
 
+    /// <summary>
+    /// Creates the offering, or changes the fields that the sender has changed or staff have ticked. For the centre's
+    /// editors. Idempotent.
+    /// </summary>
+    [Alias("reconcile")]
+    Task<Outcome<Reconciled>> Reconcile(
+        Command command,
+        Reconciliation reconciliation,
+        WantedOffering wanted,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Returns how the offering differs from what is wanted, and changes nothing.</summary>
+    [Alias("compare-with-wanted")]
+    Task<Outcome<ProgrammeComparison>> CompareWithWanted(
+        Caller by,
+        Reconciliation reconciliation,
+        WantedOffering wanted,
+        CancellationToken cancellation
+    );
+
     /// <summary>Returns the offering, or <c>offering.not_found</c> if the caller may not see it.</summary>
     [Alias("get")]
     Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation);

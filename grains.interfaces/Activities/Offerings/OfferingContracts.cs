@@ -201,6 +201,10 @@ public sealed partial record OfferingView(
     [Id(0)]
     public bool IsHouseDeclined { get; init; }
 
+    /// <summary>True while the calendar that it follows does not confirm it, so that people should ring first.</summary>
+    [Id(1)]
+    public bool IsUnconfirmed { get; init; }
+
     /// <summary>What somebody does to take part.</summary>
     public WayToJoin Way =>
         Facts switch

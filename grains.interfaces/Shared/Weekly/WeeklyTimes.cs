@@ -20,7 +20,8 @@ public enum WeekOfMonth
 /// <param name="Starts">When it starts.</param>
 /// <param name="Ends">When it ends; on the next day unless this is later than <paramref name="Starts"/>.</param>
 /// <param name="Every">
-/// 1 for every week, 2 for every second week, counted from the week of <see cref="WeeklyTimes.From"/>.
+/// 1 for every week, 2 for every second week, counted from the week of <see cref="From"/>, or else of
+/// <see cref="WeeklyTimes.From"/>.
 /// </param>
 /// <param name="OfMonth">Only in this week of the month; null for all.</param>
 /// <param name="Overnight">See <see cref="TimeOfDay.Overnight"/>.</param>
@@ -34,6 +35,14 @@ public sealed partial record WeeklyTime(
     bool Overnight = false
 )
 {
+    /// <summary>Its own first day; null for that of all the times.</summary>
+    [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? From { get; init; }
+
+    /// <summary>Its own last day; null for that of all the times.</summary>
+    [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? Until { get; init; }
+
     /// <summary>From when to when it is on each of its days.</summary>
     [JsonIgnore]
     public TimeOfDay TimeOfDay => new(Starts, Ends, Overnight);
@@ -161,6 +170,12 @@ public sealed partial record WeeklyTimes(
 {
     /// <summary>No times.</summary>
     public static WeeklyTimes None { get; } = new(Times: [], Exceptions: []);
+
+    /// <summary>
+    /// The times that apply on a day or begin later; all of them if none does. The others only explain earlier dates.
+    /// </summary>
+    public ImmutableArray<WeeklyTime> NotEndedOn(DateOnly day) =>
+        Times.All(it => it.Until < day) ? Times : Times.RemoveAll(it => it.Until < day);
 
     /// <summary>Adds an exception. It replaces one for the same days.</summary>
     public WeeklyTimes With(WeeklyException exception) =>

@@ -443,6 +443,14 @@ internal sealed partial record Activity
                     IsScheduleLost = false,
                 }
             ),
+            ActivitySent sent => this with { Sent = sent.Sent.ReplaceIn(Sent) },
+            ActivityDoubted doubted => WithNextRevision(
+                doubted.At,
+                ScheduleDoubts with
+                {
+                    IsUnconfirmed = doubted.IsUnconfirmed,
+                }
+            ),
             ActivityReported reported => WithNextRevision(reported.At) with
             {
                 Phase = ActivityPhase.Reported,
@@ -458,6 +466,7 @@ internal sealed partial record Activity
                         ActivityShape.Cancelled => ActivityHaltState.Cancelled,
                         _ => ActivityHaltState.None,
                     },
+                    CancelledBy = reshaped.Sender,
                     Format = reshaped.Format,
                     ReasonHash = reshaped.ReasonHash,
                     Facts = Facts! with

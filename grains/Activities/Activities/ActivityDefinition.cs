@@ -106,6 +106,9 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             ClosingOverruled => $"let a closing apply again to a day of the activity {id}",
             ScheduleLost => $"marked the time and place of the activity {id} as uncertain after a restore",
             ScheduleConfirmed => $"entered the time and place of the activity {id} again",
+            ActivitySent => $"sent how the activity {id} should be",
+            ActivityDoubted { IsUnconfirmed: true } => $"marked the activity {id} as not confirmed by its calendar",
+            ActivityDoubted => $"marked the activity {id} as confirmed again",
             ActivityReported => $"reported the activity {id}",
             ReportReviewRequested => $"asked to publish the report of the activity {id}, which a person must review",
             ActivityReshaped { To: ActivityShape.Postponed } => $"postponed the activity {id}",
@@ -299,7 +302,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             or SharesReleased
             or OrganiserAccepted
             or OrganiserWithdrew => "activity.changed",
-            ScheduleChanged or RegistrationClosed => "activity.changed",
+            ScheduleChanged or RegistrationClosed or ActivityDoubted => "activity.changed",
             MentionAnswered when applied.Before.Revision != applied.After.Revision => "activity.changed",
             ActivityCounted or ClosingOverruled or ScheduleLost or ScheduleConfirmed => "activity.changed",
             MemberAnswered or ActivityNetworkRemoved => "activity.changed",

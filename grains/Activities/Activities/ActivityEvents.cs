@@ -55,6 +55,8 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(OrganisersTold), "activity.organisers_told")]
 [JsonDerivedType(typeof(OrganisationsNamed), "activity.organisations_named")]
 [JsonDerivedType(typeof(MentionAnswered), "activity.mention_answered")]
+[JsonDerivedType(typeof(ActivitySent), "activity.sent")]
+[JsonDerivedType(typeof(ActivityDoubted), "activity.doubted")]
 internal abstract record ActivityEvent;
 
 /// <param name="Owner">The centre that proposed it.</param>
@@ -169,6 +171,12 @@ internal sealed record ScheduleLost(DateTimeOffset At) : ActivityEvent;
 /// <summary>An organiser entered time and place again.</summary>
 internal sealed record ScheduleConfirmed(DateTimeOffset At) : ActivityEvent;
 
+/// <summary>A program, a list or a calendar has said something new about the activity.</summary>
+internal sealed record ActivitySent(SentProgramme Sent) : ActivityEvent;
+
+/// <summary>The calendar that the activity follows no longer confirms it, or does so again.</summary>
+internal sealed record ActivityDoubted(bool IsUnconfirmed, DateTimeOffset At) : ActivityEvent;
+
 internal sealed record ActivityReported(DateTimeOffset At) : ActivityEvent;
 
 /// <summary>An organiser asked to publish the report, and findings of personal data held it.</summary>
@@ -218,6 +226,10 @@ internal sealed record ActivityReshaped(
     /// <summary>Who made the change; null for the operator, and before release 0.11.0.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OrganisationId? By { get; init; }
+
+    /// <summary>The program, list or calendar that may take this cancellation back; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ProgrammeSender? Sender { get; init; }
 }
 
 /// <summary>Coming days differ after an edit, or after a change to the host centre or the offering.</summary>

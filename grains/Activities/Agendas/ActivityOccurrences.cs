@@ -234,10 +234,13 @@ internal static class ActivityOccurrences
                 OccurrenceCause.CentreClosed,
                 reason: null
             ),
-            _ when ofOffering is { DespiteClosing: true } => occurrence,
-            _ => VenueClosingOn(activity, day, Oslo.DayOf(now)) is { } closing
-                ? occurrence.AsRingFirst(closing.Cause, closing.Reason)
-                : occurrence,
+            _ when ofOffering is not { DespiteClosing: true }
+                    && VenueClosingOn(activity, day, Oslo.DayOf(now)) is { } closing => occurrence.AsRingFirst(
+                closing.Cause,
+                closing.Reason
+            ),
+            _ when view.Doubts.IsUnconfirmed => occurrence.AsRingFirst(OccurrenceCause.Unconfirmed, reason: null),
+            _ => occurrence,
         };
     }
 

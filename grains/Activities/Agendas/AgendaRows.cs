@@ -13,7 +13,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
 {
     private const string PublicOfferings = """
         SELECT o.id AS id, o.version AS version, o.owner AS owner, o.facts AS facts, o.changed AS changed, t.hash AS hash, t.title AS title, t.body AS body,
-          o.declined_house AS declined_house
+          o.declined_house AS declined_house, o.unconfirmed AS unconfirmed
         FROM offering_row o LEFT JOIN content t ON t.stream = 'offering/v:' || o.id AND NOT t.redacted
         WHERE o.members_of = ''
         """;
@@ -100,6 +100,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
                     Facts: row.Text("facts"),
                     Changed: row.Time("changed"),
                     IsHouseDeclined: row.TextOrNull("declined_house") is not null,
+                    IsUnconfirmed: row.Bool("unconfirmed"),
                     Text: ReadText(row)
                 ),
             cancellation
@@ -124,6 +125,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             )
             {
                 IsHouseDeclined = row.IsHouseDeclined,
+                IsUnconfirmed = row.IsUnconfirmed,
             },
         ];
     }

@@ -25,7 +25,8 @@ internal static class CalendarSeries
     {
         var view = offering.View;
         var today = Oslo.DayOf(now);
-        var state = offering.IsInDoubt(today) || view.IsHouseDeclined ? OccurrenceState.RingFirst : OccurrenceState.On;
+        var isInDoubt = offering.IsInDoubt(today) || view.IsHouseDeclined || view.IsUnconfirmed;
+        var state = isInDoubt ? OccurrenceState.RingFirst : OccurrenceState.On;
         if (view.State != OfferingState.Published)
         {
             return new(view, state, Series: [], Others: [], view.Changed);
@@ -111,7 +112,8 @@ internal static class CalendarSeries
             }
         }
 
-        DateTimeOffset? until = times.Until is null ? null : Oslo.StartOfNextDay(days[^1]).AddSeconds(-1);
+        var isEndless = times.Until is null && time.Until is null;
+        DateTimeOffset? until = isEndless ? null : Oslo.StartOfNextDay(days[^1]).AddSeconds(-1);
         return new(number, time, dates[0].Starts, dates[0].Ends, until, without.ToImmutable(), differing.ToImmutable());
     }
 

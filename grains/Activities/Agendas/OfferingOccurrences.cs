@@ -211,6 +211,10 @@ internal static class OfferingOccurrences
             ),
             { Cause: OccurrenceCause.CentreClosed } => occurrence.AsRingFirst(closing.Cause, closing.Reason),
             not null when offering.IsAtCentre => occurrence.AsRingFirst(closing.Cause, closing.Reason),
+            _ when offering.View.IsUnconfirmed => occurrence.AsRingFirst(
+                OccurrenceCause.Unconfirmed,
+                occurrence.Reason
+            ),
             _ when offering.IsInDoubt(today) => occurrence.AsRingFirst(OccurrenceCause.Unchecked, occurrence.Reason),
             _ when !week.OnHolidays && OpeningDays.IsHolidayEveWithUnknownHours(week, occurrence.Day) =>
                 occurrence.AsRingFirst(OccurrenceCause.Eve, occurrence.Reason),

@@ -34,6 +34,21 @@ internal sealed partial record Offering
 
     public Mentions Mentions { get; init; } = Mentions.None;
 
+    /// <summary>What each program, list or calendar last said about it.</summary>
+    public ImmutableArray<SentProgramme> Sent { get; init; } = [];
+
+    /// <summary>The sender that has ended it, and may bring it back; null for none.</summary>
+    public ProgrammeSender? EndedBy { get; init; }
+
+    /// <summary>The state from which it ended; null if it has not, or if its texts were erased since.</summary>
+    public OfferingState? StateBeforeEnd { get; init; }
+
+    /// <summary>True while the calendar that it follows does not confirm it.</summary>
+    public bool IsUnconfirmed { get; init; }
+
+    [JsonIgnore]
+    public bool IsOff => State is OfferingState.Paused or OfferingState.Ended;
+
     /// <summary>The other centre on whose premises it is, while it is shown.</summary>
     [JsonIgnore]
     public IEnumerable<NamedOrganisation> MentionedOrganisations =>
@@ -221,7 +236,8 @@ internal sealed partial record Offering
     }
 
     /// <summary>
-    /// Moves it to another state. What has ended stays so, because its page has announced that to everybody.
+    /// Moves it to another state. What has ended stays so, because its page has announced that to everybody. Only a
+    /// sender can bring it back, see <see cref="OfferingReconciler"/>.
     /// </summary>
     /// <remarks><see cref="CheckOwnerIsActiveCentre"/> comes before publishing.</remarks>
     public Decision<OfferingEvent> ChangeState(Caller by, OfferingState to, DateTimeOffset now)
@@ -348,9 +364,21 @@ internal sealed partial record Offering
                     Owner = written.Owner,
                     Facts = written.Facts,
                     Changed = written.At,
+                    EndedBy = written.IsErasure == true ? null : EndedBy,
+                    StateBeforeEnd = written.IsErasure == true ? null : StateBeforeEnd,
                 }
             ),
-            OfferingMoved moved => WithDroppedDatesAndPublicHistory(this with { State = moved.To, Changed = moved.At }),
+            OfferingMoved moved => WithDroppedDatesAndPublicHistory(
+                this with
+                {
+                    State = moved.To,
+                    Changed = moved.At,
+                    EndedBy = moved.To == OfferingState.Ended ? moved.Sender : null,
+                    StateBeforeEnd = moved.To == OfferingState.Ended ? State : null,
+                }
+            ),
+            OfferingSent sent => this with { Sent = sent.Sent.ReplaceIn(Sent) },
+            OfferingDoubted doubted => this with { IsUnconfirmed = doubted.IsUnconfirmed, Changed = doubted.At },
             OfferingChecked offeringChecked => this with { Facts = Facts! with { Checked = offeringChecked.On } },
             OfferingCounted counted => this with
             {

@@ -31,7 +31,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
     public ImmutableArray<string> EditEventTypes { get; } = ["offering.written"];
 
-    public int SnapshotFormatVersion => 3;
+    public int SnapshotFormatVersion => 4;
 
     public Offering With(Offering state, OfferingEvent change) => state.With(change);
 
@@ -42,6 +42,10 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             OfferingWritten => $"wrote the offering {id}",
             OfferingMoved { To: OfferingState.Published } => $"published the offering {id}",
             OfferingMoved { To: OfferingState.Paused } => $"paused the offering {id}",
+            OfferingMoved { To: OfferingState.Draft } => $"brought back the draft of the offering {id}",
+            OfferingSent => $"sent how the offering {id} should be",
+            OfferingDoubted { IsUnconfirmed: true } => $"marked the offering {id} as not confirmed by its calendar",
+            OfferingDoubted => $"marked the offering {id} as confirmed again",
             OfferingMoved => $"ended the offering {id}",
             OfferingChecked => $"checked the offering {id}",
             OfferingCounted => $"counted who came to the offering {id}",
@@ -81,6 +85,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             ),
             .. PublicChangeStatements(applied),
             .. HostStatements(applied),
+            .. DoubtStatements(applied),
             .. after.RemovedFrom.OwnerTaskRows($"offering/v:{id}", id, after.Owner, after.Owner),
             .. SearchDocument.IndexStatementsForChange(
                 $"offering/v:{id}",
@@ -114,6 +119,11 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             .Append(Statement.Of($"UPDATE offering_row SET declined_house = {declined} WHERE id = {applied.Id}"));
     }
 
+    private static IEnumerable<Statement> DoubtStatements(AppliedEvent<Offering, OfferingEvent> applied) =>
+        applied.Change is OfferingDoubted doubted
+            ? [Statement.Of($"UPDATE offering_row SET unconfirmed = {doubted.IsUnconfirmed} WHERE id = {applied.Id}")]
+            : [];
+
     /// <summary>The networks as one text, in which a query finds each; empty for everybody.</summary>
     private static string MemberNetworkIdsAsCsv(Offering offering) =>
         offering.MembersOf.IsEmpty ? "" : $",{string.Join(',', offering.MembersOf.Select(it => it.Value))},";
@@ -123,7 +133,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
     /// </summary>
     private static IEnumerable<Statement> PublicChangeStatements(AppliedEvent<Offering, OfferingEvent> applied)
     {
-        if (applied.Change is OfferingCounted or OfferingHostNamed or OfferingRemovalSeen)
+        if (applied.Change is OfferingCounted or OfferingHostNamed or OfferingRemovalSeen or OfferingSent)
         {
             yield break;
         }

@@ -13,6 +13,8 @@ namespace NetworkBackend.Offerings;
 [JsonDerivedType(typeof(OfferingRemovalSeen), "offering.removal_seen")]
 [JsonDerivedType(typeof(OfferingHostNamed), "offering.host_named")]
 [JsonDerivedType(typeof(OfferingHostAnswered), "offering.host_answered")]
+[JsonDerivedType(typeof(OfferingSent), "offering.sent")]
+[JsonDerivedType(typeof(OfferingDoubted), "offering.doubted")]
 internal abstract record OfferingEvent;
 
 /// <summary>The published offering begins to name another centre's premises, and that centre is notified.</summary>
@@ -39,7 +41,17 @@ internal sealed record OfferingWritten(
     bool? IsErasure = null
 ) : OfferingEvent;
 
-internal sealed record OfferingMoved(OfferingState To, DateTimeOffset At) : OfferingEvent;
+internal sealed record OfferingMoved(OfferingState To, DateTimeOffset At) : OfferingEvent
+{
+    /// <summary>The program, list or calendar that asked for it; null for any other command.</summary>
+    public ProgrammeSender? Sender { get; init; }
+}
+
+/// <summary>A program, a list or a calendar has said something new about the offering.</summary>
+internal sealed record OfferingSent(SentProgramme Sent) : OfferingEvent;
+
+/// <summary>The calendar that the offering follows no longer confirms it, or does so again.</summary>
+internal sealed record OfferingDoubted(bool IsUnconfirmed, DateTimeOffset At) : OfferingEvent;
 
 /// <param name="On">The day on which somebody confirmed that all of it is right.</param>
 internal sealed record OfferingChecked(DateOnly On) : OfferingEvent;

@@ -14,6 +14,7 @@ internal sealed partial class OfferingGrain(
     IJournal<Offering, OfferingEvent> journal,
     IEventStore store,
     AgendaRows agenda,
+    OfferingSignUps signUps,
     TimeProvider clock
 ) : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
 {
@@ -29,12 +30,7 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        var notCentres = await GrainFactory.CentreQueries.Missing([owner], cancellation);
-        var isClosed = notCentres.IsEmpty && await GrainFactory.IsClosed(owner, cancellation);
-        if (
-            Offering.CheckOwnerIsActiveCentre(new OfferingOwnerContext(IsCentre: notCentres.IsEmpty, isClosed)) is
-            { } refusal
-        )
+        if (await CheckOwnerIsActiveCentre(owner, cancellation) is { } refusal)
         {
             return refusal;
         }
@@ -477,6 +473,7 @@ internal sealed partial class OfferingGrain(
         )
         {
             IsHouseDeclined = offering.DeclinedHost is not null,
+            IsUnconfirmed = offering.IsUnconfirmed,
         };
     }
 }

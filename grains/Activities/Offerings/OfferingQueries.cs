@@ -123,6 +123,7 @@ internal sealed class OfferingQueries(
             )
             {
                 IsHouseDeclined = row.TextOrNull("declined_house") is not null,
+                IsUnconfirmed = row.Bool("unconfirmed"),
             },
             JournalJson.Read<ImmutableArray<OfferingCount>>(row.Text("counts"))
         );

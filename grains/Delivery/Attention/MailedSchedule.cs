@@ -65,7 +65,7 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
                 "Huset har andre opningstider.",
                 "The building’s opening hours have changed."
             ],
-            OccurrenceCause.ScheduleLost => say[
+            OccurrenceCause.ScheduleLost or OccurrenceCause.Unconfirmed => say[
                 "Tid og sted kan være endret.",
                 "Tid og stad kan vere endra.",
                 "The time and location may have changed."

@@ -52,7 +52,9 @@ internal sealed class ParticipantTasks(
         }
 
         var mentions = await grains.Mentions.List(editor, centre, MentionState.Unanswered, cancellation);
-        return [.. tasks, .. unclear.InDoubt.Select(RingFirstTask), .. mentions.Where(NeedsAnswer).Select(MentionTask)];
+        // What a calendar does not confirm is settled in its preview, for all its items at once.
+        var inDoubt = unclear.InDoubt.Where(it => it.Cause != OccurrenceCause.Unconfirmed);
+        return [.. tasks, .. inDoubt.Select(RingFirstTask), .. mentions.Where(NeedsAnswer).Select(MentionTask)];
     }
 
     /// <summary>A partner's name stays on the page, but a venue matters only while people are sent to it.</summary>

@@ -96,6 +96,11 @@ internal sealed record OpeningHours
             return refusal;
         }
 
+        if (complete.Week.Times.Any(it => it is not { From: null, Until: null }))
+        {
+            return WeeklyRefusals.OwnPeriod;
+        }
+
         if (complete.Checked > today)
         {
             return HoursRefusals.CheckedLater;

@@ -61,12 +61,13 @@ internal static class WeeklyDates
     }
 
     /// <summary>Whether a time is on a day.</summary>
-    /// <param name="from">The day from whose week on every second week counts.</param>
+    /// <param name="from">The day from whose week on every second week counts, unless the time has its own.</param>
     public static bool FallsOn(this WeeklyTime time, DateOnly day, DateOnly? from) =>
         time.Days.Contains(day.DayOfWeek)
+        && !(day < time.From || day > time.Until)
         && (
             time.Every == 1
-            || from is not { } first
+            || (time.From ?? from) is not { } first
             || (MondayOf(day).DayNumber - MondayOf(first).DayNumber) / DaysOfWeek % time.Every == 0
         )
         && time.OfMonth switch

@@ -15,6 +15,8 @@ internal static class WeeklyRefusals
         RefusalKind.Invalid, "weekly.from", "Every second week counts from a first week. Give a day of it as `from`.");
     public static Refusal NoDate { get; } = new(
         RefusalKind.Invalid, "weekly.no_date", "This time is on no day at all between `from` and `until`. Check the weekdays; public holidays do not count.");
+    public static Refusal OwnPeriod { get; } = new(
+        RefusalKind.Invalid, "weekly.own_period", "Only the times of an offering can have their own `from` and `until`. Use an exception for other hours in a period.");
     public static Refusal ExceptionDays { get; } = new(
         RefusalKind.Invalid, "weekly.exception_days", "`until` of an exception must be its `date` or later, and at most a year later.");
     public static Refusal ExceptionEndsTooEarly { get; } = new(

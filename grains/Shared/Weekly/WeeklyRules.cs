@@ -21,6 +21,11 @@ internal static class WeeklyRules
             return WeeklyRefusals.EndsBeforeItBegins;
         }
 
+        if (!times.Times.IsEmpty && (times.From > latest || times.Until < earliest))
+        {
+            return WeeklyRefusals.NoDate with { Elements = [0] };
+        }
+
         foreach (var (index, time) in times.Times.Index())
         {
             if (Check(times, time) is { } refusal)
@@ -45,11 +50,20 @@ internal static class WeeklyRules
         {
             _ when IsLikelyTypo(time.TimeOfDay) => WeeklyRefusals.EndsTooEarly,
             { Every: not 1, OfMonth: not null } => WeeklyRefusals.TwoRhythms,
-            { Every: not 1 } when times.From is null => WeeklyRefusals.NoFirstWeek,
-            _ when times.From > latest || times.Until < earliest => WeeklyRefusals.NoDate,
-            _ when !HasAnyOccurrence(times with { Times = [time], Exceptions = [] }) => WeeklyRefusals.NoDate,
+            { Every: not 1, From: null } when times.From is null => WeeklyRefusals.NoFirstWeek,
+            _ when !HasAnyOccurrence(Isolate(times, time)) => WeeklyRefusals.NoDate,
             _ => null,
         };
+
+    /// <summary>A time with days of its own is judged by those, so that one which has ended blocks no new season.</summary>
+    private static WeeklyTimes Isolate(WeeklyTimes times, WeeklyTime time) =>
+        time is { From: null, Until: null }
+            ? times with
+            {
+                Times = [time],
+                Exceptions = [],
+            }
+            : new([time], Exceptions: [], time.From, time.Until, OnHolidays: true);
 
     private static Refusal? Check(WeeklyException exception, IEnumerable<WeeklyException> earlier) =>
         exception switch
@@ -68,6 +82,11 @@ internal static class WeeklyRules
 
     private static bool HasAnyOccurrence(WeeklyTimes times)
     {
+        if (times.From > latest || times.Until < earliest)
+        {
+            return false;
+        }
+
         // Without a first day, any year will do.
         var first = times.From ?? times.Until?.AddDays(-MaxDaysToNextDate) ?? new DateOnly(2026, 1, 1);
         var last =

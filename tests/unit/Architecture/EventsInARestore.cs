@@ -48,7 +48,7 @@ public class EventsInARestore
         activity: proposed organisers_invited organiser_accepted dates_offered dates_answered confirmed opened
         activity: held reported reason_corrected reshaping_seen seats_planned shares_released registered
         activity: message_sent private_link_shown participants_notified review_requested
-        activity: participant_contacted call_undone repeats_converted members_invited removal_seen
+        activity: participant_contacted call_undone repeats_converted members_invited removal_seen sent doubted
         centre: created changed reopened
         consultation: discovered changed opened closed removal_seen response_begun section_written
         consultation: amendment_proposed amendment_accepted amendment_rejected commented thread_resolved
@@ -68,7 +68,7 @@ public class EventsInARestore
         member: created changed
         membership: invited applied agreed
         network: created
-        offering: checked host_named counted tidied removal_seen
+        offering: checked host_named counted tidied removal_seen sent doubted
         page: written
         person: registered identity_linked corrected
         picture: stored described

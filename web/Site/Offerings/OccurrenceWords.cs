@@ -33,9 +33,12 @@ internal static class OccurrenceWords
             { State: OccurrenceState.RingFirst } => words.RingBefore,
             { Way: WayToJoin.SignUp, Activity: { } activity } when words.SeatsLeftText(activity) is { } left => $"{words.SignUpHere}, {left}",
             { Activity.State: ActivityState.Held or ActivityState.Reported } => words.DisplayName(ActivityState.Held),
-            { Way: WayToJoin.NotOpen, Activity: { } activity } when activity.HasOpenedSignUp() => words.SignUpHasEnded,
+            { Way: WayToJoin.NotOpen, Activity: { } activity } when activity.HasOpenedSignUp() => words.WhySignUpHasEnded(activity),
             _ => words.LabelOf(occurrence.Way),
         };
+
+        public string WhySignUpHasEnded(ActivityView activity) =>
+            activity.IsFullElsewhere() ? words["Fullt", "Fullt", "Fully booked"] : words.SignUpHasEnded;
 
         public string SignUpHasEnded => words["Påmeldingen er stengt", "Påmeldinga er stengd", "Sign-up has closed"];
 
@@ -105,6 +108,10 @@ internal static class OccurrenceWords
                 "We have had a technical problem, so the time and location may have changed."],
             OccurrenceCause.HostDeclined =>
                 words["Stedet er ikke avklart.", "Staden er ikkje avklart.", "The venue is not confirmed."],
+            OccurrenceCause.Unconfirmed => words[
+                "Tid og sted kan være endret.",
+                "Tid og stad kan vere endra.",
+                "The time and location may have changed."],
             OccurrenceCause.Unchecked => words.DoubtMeans,
             _ => null,
         };

@@ -94,7 +94,7 @@ internal static class OfferingWords
         public string DescribeHowToAttend(OfferingView offering, DateOnly today) => offering switch
         {
             { State: OfferingState.Paused } => words.TakesABreak,
-            { IsHouseDeclined: true } => words.RingBefore,
+            { IsHouseDeclined: true } or { IsUnconfirmed: true } => words.RingBefore,
             _ when offering.IsUncheckedFor(OfferingView.DaysUntilDoubt, today) => words.RingBefore,
             _ => words.LabelOf(offering.Way) ?? words.RingBefore,
         };
@@ -134,11 +134,18 @@ internal static class OfferingWords
         /// Says between which days something returns, e.g. "Fra 11. januar til og med 31. mai"; empty if it already
         /// does, and always will.
         /// </summary>
-        public string DescribeValidityPeriod(WeeklyTimes times, DateOnly today) => NorwegianDates.Capitalise(string.Join(" ", new[]
+        public string DescribeValidityPeriod(WeeklyTimes times, DateOnly today) =>
+            NorwegianDates.Capitalise(words.DescribeDays(times.From, times.Until, today));
+
+        /// <summary>The same for one time, to follow it, e.g. " fra 1. februar"; empty if it has no days of its own.</summary>
+        public string DescribeOwnPeriod(WeeklyTime time, DateOnly today) =>
+            $" {words.DescribeDays(time.From, time.Until, today)}".TrimEnd();
+
+        private string DescribeDays(DateOnly? first, DateOnly? last, DateOnly today) => string.Join(" ", new[]
         {
-            times.From is { } from && from > today ? $"{words["fra", "frå", "from"]} {NorwegianDates.FormatDateRange(from, from, words, today)}" : null,
-            times.Until is { } until ? $"{words["til og med", "til og med", "until"]} {NorwegianDates.FormatDateRange(until, until, words, today)}" : null,
-        }.OfType<string>()));
+            first is { } from && from > today ? $"{words["fra", "frå", "from"]} {NorwegianDates.FormatDateRange(from, from, words, today)}" : null,
+            last is { } until ? $"{words["til og med", "til og med", "until"]} {NorwegianDates.FormatDateRange(until, until, words, today)}" : null,
+        }.OfType<string>());
 
         public string LabelOf(OfferingKind kind) => words.Translate(OfferingLabel.Of(kind));
 

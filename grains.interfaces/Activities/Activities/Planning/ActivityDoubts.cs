@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace NetworkBackend.Activities;
 
 /// <summary>A day that takes place although this house is closed, or has shorter hours.</summary>
@@ -10,6 +12,10 @@ public sealed partial record OverruledClosing(OrganisationId House, DateOnly Day
 [GenerateSerializer, Immutable, Alias("activity-doubts")]
 public sealed partial record ActivityDoubts(bool IsScheduleLost, ImmutableArray<OverruledClosing> Overruled)
 {
+    /// <summary>True while the calendar that it follows does not confirm it.</summary>
+    [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUnconfirmed { get; init; }
+
     /// <summary>Nothing is stored.</summary>
     public static ActivityDoubts None { get; } = new(IsScheduleLost: false, Overruled: []);
 }

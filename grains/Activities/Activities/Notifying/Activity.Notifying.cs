@@ -216,8 +216,12 @@ internal sealed partial record Activity
         && DaysIfMultiDay.IsEmpty
         && CourseHistory?.Dropped.Any() != true;
 
-    public PlacedActivity ToPlacedActivity(VenueLookup venues) =>
-        venues.ResolvePlace(ActivityViews.Of(id: default, this, reason: null, Caller.Public));
+    /// <summary>A calendar's doubt is left out: participants hear of the change that follows it, and so only once.</summary>
+    public PlacedActivity ToPlacedActivity(VenueLookup venues)
+    {
+        var view = ActivityViews.Of(id: default, this, reason: null, Caller.Public);
+        return venues.ResolvePlace(view with { Doubts = view.Doubts with { IsUnconfirmed = false } });
+    }
 
     private ActivityEvent[] MoveToVenue(OrganisationId house, string? place, DateTimeOffset now)
     {

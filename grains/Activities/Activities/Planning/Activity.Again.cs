@@ -38,7 +38,7 @@ internal sealed partial record Activity
         var owner = again.Owner
             ?? (OwnerAndAcceptedCentres.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner);
         var profile = Facts!.Profile;
-        profile = profile with { Url = null, SignUpUrl = null, Funding = FundingStatus.NotNeeded };
+        profile = profile with { Url = null, SignUpUrl = null, IsSignUpFull = null, Funding = FundingStatus.NotNeeded };
         // Members agreed to this activity only, and so did a centre that lends its premises to a member.
         profile = profile with
         {

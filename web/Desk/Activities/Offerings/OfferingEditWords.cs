@@ -248,6 +248,9 @@ internal static class OfferingEditWords
             _ => words["Et stille rom", "Eit stille rom", "Quiet room"],
         };
 
+        public string AppliesFrom => words["Gjelder fra", "Gjeld frå", "Applies from"];
+        public string AppliesUntil => words["Gjelder til og med", "Gjeld til og med", "Applies until"];
+
         /// <summary>How often a time returns, as the form has it.</summary>
         public string RecurrenceLabelOf(WeeklyTime? time) =>
             time switch
@@ -287,9 +290,13 @@ internal static class OfferingEditWords
             return $"{when} {NorwegianDates.FormatTimeRange(time.Starts, time.Ends, words)}";
         }
 
-        /// <summary>Says all times, e.g. "Mandager 18–20, torsdager 12–14".</summary>
-        public string DescribeTimes(WeeklyTimes times, SiteWords siteWords) => times.Times.IsEmpty ? words.OnRequest
-            : NorwegianDates.Capitalise(string.Join(", ", times.Times.Select(it => words.DescribeTimes(it, siteWords))));
+        /// <summary>Says the times that have not ended, e.g. "Mandager 18–20, torsdager 12–14 fra 1. februar".</summary>
+        public string DescribeTimes(WeeklyTimes times, SiteContext site)
+        {
+            var shown = times.NotEndedOn(site.Today);
+            var described = shown.Select(it => words.DescribeTimes(it, site.Words) + site.Words.DescribeOwnPeriod(it, site.Today));
+            return shown.IsEmpty ? words.OnRequest : NorwegianDates.Capitalise(string.Join(", ", described));
+        }
 
         public string OrdinalWordOf(WeekOfMonth week) => week switch
         {

@@ -337,7 +337,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                     }
                     : Facts.Times with
                     {
-                        Times = times,
+                        Times = [.. Facts.Times.Times.Except(Facts.Times.NotEndedOn(today)).Union(times)],
                         From = first ?? FortnightlyStartDate(times, today),
                         Until = last,
                         OnHolidays = request.HasField("helligdag"),
@@ -431,8 +431,9 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
     private Field WeeklyTimeField(int index, DeskContext at)
     {
         var words = at.Words;
-        var time = Facts.Times.Times.ElementAtOrDefault(index);
-        var shown = Math.Max(1, Facts.Times.Times.Length);
+        var current = Facts.Times.NotEndedOn(at.Site.Today);
+        var time = current.ElementAtOrDefault(index);
+        var shown = Math.Max(1, current.Length);
         var days = HoursForm.DaysOfWeek.Select(it =>
             (FormValueOf(it), NorwegianDates.Capitalise(at.Site.Words.NameOfWeekday(it)))
         );
@@ -452,6 +453,13 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                 FoldTitle = index < shown ? words.HowOften : null,
             }
         );
+        if (time is { From: not null } or { Until: not null })
+        {
+            var first = Field.Date(words.AppliesFrom, $"gjelder-fra-{index}", time.From);
+            var last = Field.Date(words.AppliesUntil, $"gjelder-til-{index}", time.Until);
+            group = group with { GroupInputs = [.. group.GroupInputs, first, last] };
+        }
+
         return index < shown
             ? group
             : group with
@@ -511,6 +519,8 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                     Starts = time.Starts,
                     Ends = time.Ends,
                     Overnight = time.Overnight,
+                    From = HoursForm.ParseDate(request.ReadLine($"gjelder-fra-{index}")),
+                    Until = HoursForm.ParseDate(request.ReadLine($"gjelder-til-{index}")),
                 }
             );
         }
@@ -520,7 +530,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
 
     /// <summary>Every second week counts from a first day: without one, the next of its weekdays.</summary>
     private static DateOnly? FortnightlyStartDate(ImmutableArray<WeeklyTime> times, DateOnly today) =>
-        times.FirstOrDefault(it => it.Every == 2) is { } time
+        times.FirstOrDefault(it => it is { Every: 2, From: null }) is { } time
             ? Enumerable.Range(0, 7).Select(today.AddDays).First(day => time.Days.Contains(day.DayOfWeek))
             : null;
 

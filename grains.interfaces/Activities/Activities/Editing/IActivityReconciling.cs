@@ -1,0 +1,29 @@
+using NetworkBackend.Agendas;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>Keeps an activity as a program, a list or a calendar has it.</summary>
+[Alias("activity-reconciling")]
+public interface IActivityReconciling : IGrainWithStringKey
+{
+    /// <summary>
+    /// Creates the activity, or changes the fields that the sender has changed or staff have ticked. Each participant
+    /// gets one notice. For the owner's editors. Idempotent.
+    /// </summary>
+    [Alias("reconcile")]
+    Task<Outcome<Reconciled>> Reconcile(
+        Command command,
+        Reconciliation reconciliation,
+        WantedActivity wanted,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Returns how the activity differs from what is wanted, and changes nothing.</summary>
+    [Alias("compare-with-wanted")]
+    Task<Outcome<ProgrammeComparison>> CompareWithWanted(
+        Caller by,
+        Reconciliation reconciliation,
+        WantedActivity wanted,
+        CancellationToken cancellation
+    );
+}

@@ -1,0 +1,99 @@
+using NetworkBackend.Agendas;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>The steps by which an activity follows its sender, see <see cref="ActivityReconciler"/>.</summary>
+internal sealed partial record Activity
+{
+    /// <summary>What each program, list or calendar last said about it.</summary>
+    public ImmutableArray<SentProgramme> Sent { get; init; } = [];
+
+    /// <summary>The sender that has cancelled it, and may bring it back; null for none.</summary>
+    public ProgrammeSender? CancelledBy { get; init; }
+
+    public Decision<ActivityEvent> PublishForSender(Caller by, bool announces, DateTimeOffset now) =>
+        IsPublic
+            ? Decision.AlreadySo
+            : Confirm(by, basedOn: null, now, isQuiet: !announces)
+                .Then(events => With(events).AdvancePhase(by, ActivityStep.Publish, now));
+
+    /// <summary>A postponement is staff's, so the sender cannot bring back what it cancels after one.</summary>
+    public Decision<ActivityEvent> CancelForSender(
+        Caller by,
+        ProgrammeSender sender,
+        StoredText reason,
+        DateTimeOffset now
+    )
+    {
+        var cancelled = Reshape(
+            by,
+            basedOn: null,
+            ShapeChangeTo(ActivityShape.Cancelled, reason.Body),
+            reason.Hash,
+            now
+        );
+        if (HaltState == ActivityHaltState.Postponed)
+        {
+            return cancelled;
+        }
+
+        var marked = cancelled.Events.Select(it =>
+            it is ActivityReshaped reshaped ? reshaped with { Sender = sender } : it
+        );
+        return cancelled with { Events = [.. marked] };
+    }
+
+    /// <param name="newTime">The time that follows in the same decision. A date that has passed needs it now.</param>
+    public Decision<ActivityEvent> ResumeForSender(
+        Caller by,
+        ActivityTime? newTime,
+        StoredText reason,
+        DateTimeOffset now
+    )
+    {
+        if (HaltState == ActivityHaltState.None)
+        {
+            return Decision.AlreadySo;
+        }
+
+        var change = ShapeChangeTo(Enum.Parse<ActivityShape>(Format.ToString()), reason.Body);
+        if (Schedule.NextDayStart(now) is null)
+        {
+            change = change with { Starts = newTime?.Starts, Ends = newTime?.Ends };
+        }
+
+        return Reshape(by, basedOn: null, change, reason.Hash, now);
+    }
+
+    /// <summary>An edit that has a reason only if it needs one. Registration follows how people come.</summary>
+    public Decision<ActivityEvent> EditForSender(
+        ActivityEdit edit,
+        StoredText reason,
+        ActivityContext context,
+        OrganiserCommandChecks checks,
+        DateTimeOffset now
+    )
+    {
+        var explained = edit with
+        {
+            Change = ScheduleEdits.FillOmitted(Schedule, edit.Change, now),
+            Reason = reason.Body,
+        };
+        var moves = IsPublic && IsReshapedBy(explained, ScheduleEdits.Apply(Schedule, explained.Change, now).Value);
+        return EditAndReschedule(basedOn: null, moves ? explained : edit, reason.Hash, context, checks, now)
+            .Then(events => With(events).FollowWayToJoin(Facts!.Profile, checks.By, now));
+    }
+
+    private Decision<ActivityEvent> FollowWayToJoin(ActivityProfile before, Caller by, DateTimeOffset now)
+    {
+        var after = Facts!.Profile;
+        if ((after.Access, after.SignUpUrl) == (before.Access, before.SignUpUrl))
+        {
+            return Decision.AlreadySo;
+        }
+
+        return State == ActivityState.Confirmed
+            ? AdvancePhase(by, ActivityStep.Publish, now)
+            : CloseUnneededRegistration(now);
+    }
+}

@@ -1,0 +1,149 @@
+using NetworkBackend.Agendas;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Offerings;
+
+/// <summary>Puts a sender's weekly times and single dates into those of an offering. The past stays. Pure.</summary>
+/// <param name="sent">What the same sender said last time.</param>
+internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, DateTimeOffset now)
+{
+    /// <summary>Nobody plans further ahead, and the calendar ends.</summary>
+    private const int MaxYearsAhead = 10;
+
+    public bool HasChangedTimes =>
+        wanted.Times is not null && (sent.Times is null || !WeeklyChanges.HaveSameDates(sent.Times, SentTimes, Today));
+
+    public bool HasChangedDates =>
+        wanted.Dates is not null && !ComingDates.Select(KeyOf).ToHashSet().SetEquals(sent.Dates.Where(IsComing));
+
+    private DateOnly Today => Oslo.DayOf(now);
+
+    private WeeklyTimes SentTimes => new(wanted.Times ?? [], Exceptions: [], wanted.Period?.From, wanted.Period?.Until);
+
+    private IEnumerable<WeeklyException> ComingDates => (wanted.Dates ?? []).Where(IsComing);
+
+    /// <summary>What is wrong with the sender's own times and dates, naming their positions.</summary>
+    public Refusal? Check(WeeklyTimes stored)
+    {
+        if (wanted.TimesFrom > Today.AddYears(MaxYearsAhead))
+        {
+            return WeeklyRefusals.NoDate;
+        }
+
+        var week = Complete(stored) with { Exceptions = wanted.Dates ?? [] };
+        return week.Check();
+    }
+
+    /// <summary>The times of a new offering.</summary>
+    public WeeklyTimes ToFirstTimes(WeeklyTimes empty)
+    {
+        var week = Complete(empty);
+        if (wanted.TimesFrom is not { } first || first <= Today || week.From >= first)
+        {
+            return week;
+        }
+
+        var anchored = week.Times.Select(it => it.Every == 1 ? it : it with { From = it.From ?? week.From });
+        return week with { Times = [.. anchored], From = first };
+    }
+
+    /// <param name="isDraft">True if it has had no dates, so that there is no past to keep.</param>
+    public WeeklyTimes ApplyTimes(WeeklyTimes stored, bool isDraft)
+    {
+        var week = Complete(stored);
+        var first = FirstDayOfChange(stored, week);
+        if (wanted.Times is null || WeeklyChanges.HaveSameDates(stored, week, first))
+        {
+            return stored;
+        }
+
+        // Without any times an offering is by appointment, which times that have ended would hide.
+        var becomesByAppointment = week.Times.IsEmpty && !(wanted.TimesFrom > Today);
+        var changed = isDraft || becomesByAppointment ? week : WeeklyChanges.ChangeFrom(stored, week, first);
+        var disabled = changed.WithOrphanedDatesDisabled(stored, Today).Exceptions;
+        var exceptions = changed.Exceptions.Select((it, index) => IsOwn(it) ? it : disabled[index]);
+        return changed with { Exceptions = [.. exceptions] };
+    }
+
+    public WeeklyTimes ApplyDates(WeeklyTimes stored)
+    {
+        if (wanted.Dates is null)
+        {
+            return stored;
+        }
+
+        var listed = ComingDates.Select(KeyOf).ToHashSet();
+        var kept = stored.Exceptions.RemoveAll(it => IsComing(it) && IsOwn(it) && !listed.Contains(KeyOf(it)));
+        var added = ComingDates.Where(date =>
+            !sent.Dates.Contains(KeyOf(date)) && !kept.Any(it => KeyOf(it) == KeyOf(date) || Prevails(it, date))
+        );
+        return added.Aggregate(stored with { Exceptions = kept }, (week, date) => week.With(date));
+    }
+
+    /// <param name="before">The offering's times before the fields were applied.</param>
+    /// <param name="after">The same afterwards.</param>
+    public SentProgramme Remember(ImmutableArray<ProgrammeField> fields, WeeklyTimes before, WeeklyTimes after)
+    {
+        var withTimes = fields.Contains(ProgrammeField.Times) ? sent with { Times = SentTimes } : sent;
+        if (!fields.Contains(ProgrammeField.Dates))
+        {
+            return withTimes;
+        }
+
+        var earlier = before.Exceptions.Select(KeyOf).ToArray();
+        var later = after.Exceptions.Select(KeyOf).ToArray();
+        var own = sent.OwnDates.Except(earlier.Except(later)).Union(later.Except(earlier));
+        return withTimes with { Dates = [.. ComingDates.Select(KeyOf)], OwnDates = [.. own.Where(IsComing)] };
+    }
+
+    /// <summary>The wanted times with the stored period and rhythm, as far as the sender says nothing about them.</summary>
+    private WeeklyTimes Complete(WeeklyTimes stored)
+    {
+        var hasSeasonEnded = stored.Until < Today || stored.Until < wanted.TimesFrom;
+        var period = wanted.Period ?? new(stored.From, hasSeasonEnded ? null : stored.Until);
+        var rhythm = stored.NotEndedOn(Today).LastOrDefault(it => it.Every > 1)?.From;
+        var times = (wanted.Times ?? []).Select(it =>
+            it is { Every: > 1, From: null } && wanted.Period?.From is null ? it with { From = rhythm } : it
+        );
+        return stored with { Times = [.. times], From = period.From, Until = period.Until };
+    }
+
+    /// <summary>A list that is pasted again does not bring forward the change that it has planned.</summary>
+    private DateOnly FirstDayOfChange(WeeklyTimes stored, WeeklyTimes week)
+    {
+        var soonest = WeeklyChanges.FirstDayToChange(stored, week, now);
+        var isRepeatedList = sent.Sender == ProgrammeSender.List && !HasChangedTimes;
+        var planned = isRepeatedList ? stored.Times.Max(it => it.From) : null;
+        var chosen = wanted.TimesFrom ?? planned;
+        return chosen > soonest && chosen <= Today.AddYears(MaxYearsAhead) ? chosen.Value : soonest;
+    }
+
+    /// <summary>True if a stored exception is a cancellation by staff that a sender's date would undo or own.</summary>
+    private bool Prevails(WeeklyException stored, WeeklyException date)
+    {
+        var isCancellation = stored.IsClosing || stored.Cancelled is not null;
+        if (!isCancellation || IsOwn(stored) || stored.Date > date.Last || date.Date > stored.Last)
+        {
+            return false;
+        }
+
+        var storedLength = stored.Last.DayNumber - stored.Date.DayNumber;
+        return date.IsClosing
+            ? stored.IsClosing && (stored.Date, stored.Last) == (date.Date, date.Last)
+            : storedLength >= date.Last.DayNumber - date.Date.DayNumber;
+    }
+
+    private bool IsOwn(WeeklyException stored) => sent.OwnDates.Contains(KeyOf(stored));
+
+    private bool IsComing(WeeklyException exception) => exception.Last >= Today;
+
+    private static WeeklyException KeyOf(WeeklyException exception) =>
+        OfferingTexts.ReplaceWithHashes(
+            new WeeklyException(exception.Date, exception.Last, exception.Times, exception.AsUsual, exception.Reason)
+            {
+                Cancelled = exception.Cancelled,
+                DespiteClosing = exception.DespiteClosing,
+            }
+        );
+}
