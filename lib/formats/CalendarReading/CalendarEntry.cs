@@ -1,0 +1,50 @@
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.FollowedCalendars.Reading;
+
+/// <summary>What could be read of an entry.</summary>
+internal enum EntryKind
+{
+    Readable,
+
+    /// <summary>Its owner has marked it as private. It has neither a title nor dates.</summary>
+    Private,
+
+    /// <summary>It has no dates, but it may have a title.</summary>
+    Unreadable,
+}
+
+/// <summary>Everything that a calendar says under one UID: an appointment, or a series with its exceptions.</summary>
+/// <param name="Key">A digest of its UID, which can contain names and addresses.</param>
+/// <param name="Title">In one line.</param>
+/// <param name="Place">In one line; null for none.</param>
+internal sealed record CalendarEntry(string Key, EntryKind Kind, string Title = "", string? Place = null)
+{
+    /// <summary>Its dates from today and six months ahead, earliest first, with the cancelled ones.</summary>
+    public ImmutableArray<EntryDate> Dates { get; init; } = [];
+
+    /// <summary>True if it has a rule or several dates.</summary>
+    public bool IsSeries { get; init; }
+
+    /// <summary>Its rule, if an offering can express that.</summary>
+    public EntryRhythm? Rhythm { get; init; }
+}
+
+/// <summary>The rule of a series, as a weekly time.</summary>
+/// <param name="First">Its first date, from whose week every second week counts.</param>
+/// <param name="Last">Its last date; null if that is more than six months ahead.</param>
+internal sealed record EntryRhythm(WeeklyTime Time, DateOnly First, DateOnly? Last);
+
+/// <summary>One date of an entry, in Norwegian local time.</summary>
+/// <param name="UsualDay">The day that it has in its series. It stays the same when the date moves.</param>
+/// <param name="Ends">For whole days, the midnight after the last one.</param>
+/// <param name="Title">Its own title, or else that of the series.</param>
+/// <param name="Place">Its own place, or else that of the series.</param>
+internal sealed record EntryDate(DateOnly UsualDay, DateTime Starts, DateTime Ends, string Title, string? Place)
+{
+    public bool IsWholeDays { get; init; }
+
+    public bool IsCancelled { get; init; }
+
+    public DateOnly Day => DateOnly.FromDateTime(Starts);
+}

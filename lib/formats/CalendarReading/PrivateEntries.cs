@@ -1,0 +1,48 @@
+using System.Collections.Frozen;
+
+namespace NetworkBackend.FollowedCalendars.Reading;
+
+/// <summary>Recognises private appointments: by their class, or by the title that is published in their place.</summary>
+internal static class PrivateEntries
+{
+    private static readonly FrozenSet<string> busyTitles = FrozenSet.Create(
+        StringComparer.OrdinalIgnoreCase,
+        "Busy",
+        "Free",
+        "Tentative",
+        "Away",
+        "Working elsewhere",
+        "Opptatt",
+        "Oppteken",
+        "Ledig",
+        "Foreløpig",
+        "Førebels",
+        "Borte",
+        "Arbeider et annet sted"
+    );
+
+    private static readonly FrozenSet<string> privateTitles = FrozenSet.Create(
+        StringComparer.OrdinalIgnoreCase,
+        "Private",
+        "Private Appointment",
+        "Privat",
+        "Privat avtale"
+    );
+
+    /// <summary>An unknown class counts as private (RFC 5545, 3.8.1.3).</summary>
+    public static bool IsMarked(CalendarBlock block) =>
+        block.Lines.Any(it =>
+            CalendarLines.NameOf(it) == "CLASS" && !it.TrimEnd().EndsWith(":PUBLIC", StringComparison.OrdinalIgnoreCase)
+        );
+
+    public static bool SaysOnlyBusy(CalendarBlock block) => busyTitles.Contains(block.ValueOf("SUMMARY") ?? "");
+
+    public static bool IsPrivate(CalendarBlock block) =>
+        IsMarked(block) || SaysOnlyBusy(block) || privateTitles.Contains(block.ValueOf("SUMMARY") ?? "");
+
+    /// <summary>A private date of a public series says only that the series does not meet then.</summary>
+    public static CalendarBlock AsCancelledIfPrivate(CalendarBlock block) =>
+        IsPrivate(block)
+            ? new([.. block.Lines.Where(it => CalendarLines.NameOf(it) == "RECURRENCE-ID"), "STATUS:CANCELLED"])
+            : block;
+}
