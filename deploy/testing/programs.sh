@@ -30,10 +30,11 @@ declare -A sign_of=(
   [wordpress-theme-twentytwentythree]=/usr/share/wordpress/wp-content/themes/twentytwentythree
   [php-cli]=/usr/bin/php
   [mariadb-server-core]=/usr/sbin/mariadbd
+  [radicale]=/usr/bin/radicale
 )
 packages_of_rest=(chromium libreoffice-writer-nogui poppler-utils khal python3-icalendar newsboat npm python3-feedparser wrk curl procps)
 packages_of_long=(xfsprogs firefox-esr webkit2gtk-driver xvfb debootstrap systemd-container postfix pgbouncer caddy nginx iproute2 rsync)
-packages_of_long+=(wordpress wordpress-theme-twentytwentythree php-cli mariadb-server-core)
+packages_of_long+=(wordpress wordpress-theme-twentytwentythree php-cli mariadb-server-core radicale)
 missing=''
 
 # Succeeds for a name that stands for the tools of a language, and not for a Debian package.
@@ -61,7 +62,7 @@ install_packages() (
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends --no-remove -o Dpkg::Options::=--force-confold "$@" || return
   # Debian starts these with their packages.
   for package in "$@"; do
-    case "$package" in pgbouncer | caddy | nginx) [ ! -d /run/systemd/system ] || systemctl disable --now "$package" ;; esac
+    case "$package" in pgbouncer | caddy | nginx | radicale) [ ! -d /run/systemd/system ] || systemctl disable --now "$package" ;; esac
   done
   # WordPress can bring Apache along.
   if [ -z "$had_apache" ] && [ -e "$apache" ] && [ -d /run/systemd/system ]; then

@@ -24,6 +24,7 @@ internal static class FutureDatedTimes
             Statement.Of($"UPDATE attention SET mailed = NULL WHERE mailed > {latestLast}"),
             Statement.Of($"UPDATE registrant SET link_resent = NULL WHERE link_resent > {latestLast}"),
             Statement.Of($"UPDATE source_poll SET next = {now} WHERE next > {latestNext}"),
+            Statement.Of($"UPDATE calendar_poll SET next = {now} WHERE next > {latestNext}"),
             Statement.Of($"UPDATE webhook_delivery SET next = {now} WHERE next > {latestNext}"),
             Statement.Of($"DELETE FROM webhook_health WHERE rests > {latestNext} OR failing > {latestLast}"),
             Statement.Of($"UPDATE push_request SET next = {now} WHERE next > {latestNext}"),

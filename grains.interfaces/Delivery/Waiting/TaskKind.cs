@@ -51,6 +51,9 @@ public enum TaskPage
 
     /// <summary>The API keys.</summary>
     Keys,
+
+    /// <summary>The calendar that the centre follows.</summary>
+    Calendar,
 }
 
 /// <summary>Who can complete a task.</summary>

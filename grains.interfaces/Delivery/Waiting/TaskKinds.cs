@@ -77,6 +77,8 @@ public static class TaskKinds
         new(WaitingTypes.SimilarUpdates, TaskGroup.Work, TaskPage.SimilarUpdates, ClearedBy.Anyone, MailedTo.Staff),
         new(WaitingTypes.NeedsChanged, TaskGroup.Work, TaskPage.Participants, ClearedBy.Person, MailedTo.Staff),
         new(WaitingTypes.ReportFindings, TaskGroup.Work, TaskPage.Item, ClearedBy.Person, MailedTo.Staff),
+        new(WaitingTypes.CalendarReview, TaskGroup.Work, TaskPage.Calendar, ClearedBy.Person, MailedTo.Staff),
+        new(WaitingTypes.CalendarFailing, TaskGroup.Work, TaskPage.Calendar, ClearedBy.Person, MailedTo.Staff),
     ];
 
     private static readonly ImmutableDictionary<string, TaskKind> byType = All.ToImmutableDictionary(it => it.Type);

@@ -210,6 +210,14 @@ public sealed class TaskPhrases(string language)
             "Stemmer dette tilbudet fortsatt?",
             "Stemmer dette tilbodet framleis?",
             "Is this offering still up to date?"],
+        WaitingTypes.CalendarReview => this[
+            "Se over det som er nytt i kalenderen",
+            "Sjå over det som er nytt i kalenderen",
+            "Review the changes in your calendar"],
+        WaitingTypes.CalendarFailing => this[
+            "Vi får ikke lest kalenderen",
+            "Vi får ikkje lese kalenderen",
+            "We cannot read your calendar"],
         WaitingTypes.HoursInSeason => this[
             "Er dere åpne disse dagene?",
             "Er de opne desse dagane?",

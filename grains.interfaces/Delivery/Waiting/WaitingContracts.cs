@@ -173,6 +173,7 @@ public sealed partial record WaitingTask(
             TaskPage.CentreProfile => "senteret",
             TaskPage.Hours => "apningstider",
             TaskPage.Sources => "kilder",
+            TaskPage.Calendar => "tilbud/kalender",
             TaskPage.Keys => "programmer",
             TaskPage.Restore => RestoreTaskTypes.Page,
             _ => PathOfItem(),
@@ -376,6 +377,12 @@ public static class WaitingTypes
 
     /// <summary>Confirm an offering, which nobody has checked for long.</summary>
     public const string OfferingUnchecked = "offering.unchecked";
+
+    /// <summary>Review the new, changed or missing entries of the centre's calendar. The title has their number.</summary>
+    public const string CalendarReview = "calendar.review";
+
+    /// <summary>Find out why the centre's calendar has given no readable answer for three hours.</summary>
+    public const string CalendarFailing = "calendar.failing";
 
     /// <summary>Answer the recommendations of a report.</summary>
     public const string Recommendation = "recommendations.unanswered";

@@ -1,4 +1,5 @@
 using System.Globalization;
+using NetworkBackend.FollowedCalendars;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Calendars;
@@ -8,7 +9,12 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Waiting;
 
 /// <summary>The tasks that keep an organisation's own pages up to date.</summary>
-internal sealed class CentreTasks(IReadModel readModel, IGrainFactory grains, TimeProvider clock) : ISingleton
+internal sealed class CentreTasks(
+    IReadModel readModel,
+    IGrainFactory grains,
+    CalendarPolls calendars,
+    TimeProvider clock
+) : ISingleton
 {
     private const int MaxSources = 200;
 
@@ -23,7 +29,8 @@ internal sealed class CentreTasks(IReadModel readModel, IGrainFactory grains, Ti
             OfferingTasks(staff, centre, cancellation),
             CentreProfileTasks(centre, cancellation),
             RecommendationTasks(staff, centre, cancellation),
-            SourceTasks(staff, centre, cancellation)
+            SourceTasks(staff, centre, cancellation),
+            CalendarTasks(centre, cancellation)
         );
         return lists.SelectMany(it => it);
     }
@@ -150,6 +157,28 @@ internal sealed class CentreTasks(IReadModel readModel, IGrainFactory grains, Ti
         }
 
         return tasks;
+    }
+
+    /// <summary>The task names no entry, because a calendar can hold private appointments.</summary>
+    private async Task<IEnumerable<WaitingTask>> CalendarTasks(OrganisationId centre, CancellationToken cancellation)
+    {
+        var poll = await calendars.Read(centre, cancellation);
+        if (poll is not null && poll.IsFailing())
+        {
+            return [new(WaitingTypes.CalendarFailing, "Kalenderen dere følger") { EnglishTitle = "Your calendar" }];
+        }
+
+        if (poll is not { Questions.Length: > 0 and var count })
+        {
+            return [];
+        }
+
+        WaitingTask task = new(WaitingTypes.CalendarReview, count == 1 ? "1 oppføring" : $"{count} oppføringer")
+        {
+            EnglishTitle = count == 1 ? "1 entry" : $"{count} entries",
+            Change = poll.Round,
+        };
+        return [task];
     }
 
     private static string? HealthTaskTypeOf(SourceView source) =>

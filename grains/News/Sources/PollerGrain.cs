@@ -1,11 +1,12 @@
 using Microsoft.Extensions.Logging;
+using NetworkBackend.FollowedCalendars;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Calendars;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Sources;
 
-/// <summary>Checks every few seconds which sources are due, and polls a limited number in parallel.</summary>
+/// <summary>Checks every few seconds which sources and calendars are due, and polls a limited number in parallel.</summary>
 /// <remarks>Reentrant, so that a slow round blocks no other call.</remarks>
 [GrainType("poller"), Reentrant]
 internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clock, ILogger<PollerGrain> log)
@@ -59,7 +60,11 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
     private async Task<ImmutableArray<string>> ListDueSources(int free, CancellationToken cancellation)
     {
         var due = await readModel.Query(
-            $"SELECT source FROM source_poll WHERE next <= {Clock.Now()} ORDER BY next, source LIMIT {(long)(SideBySide + _reading.Count)}",
+            $"""
+            SELECT source, next FROM source_poll WHERE next <= {Clock.Now()}
+            UNION ALL SELECT 'calendar:' || centre AS source, next FROM calendar_poll WHERE next <= {Clock.Now()}
+            ORDER BY next, source LIMIT {(long)(SideBySide + _reading.Count)}
+            """,
             row => row.Text("source"),
             cancellation
         );
@@ -71,7 +76,11 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
     {
         try
         {
-            await GrainFactory.Source(new(source)).PollIfDue(CancellationToken.None);
+            await (
+                source.Split(':') is ["calendar", var centre]
+                    ? GrainFactory.FollowedCalendar(new(centre)).PollIfDue(CancellationToken.None)
+                    : GrainFactory.Source(new(source)).PollIfDue(CancellationToken.None)
+            );
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

@@ -89,7 +89,8 @@ internal sealed record CalendarLines(ImmutableArray<CalendarBlock> Events, Immut
     /// <summary>Joins lines before the text is decoded, because a fold can be in the middle of a character.</summary>
     private static string Unfold(ReadOnlySpan<byte> file)
     {
-        var unfolded = Encoding.Latin1.GetString(file)
+        var unfolded = Encoding
+            .Latin1.GetString(file)
             .Replace("\r\n", "\n", StringComparison.Ordinal)
             .Replace("\n ", "", StringComparison.Ordinal)
             .Replace("\n\t", "", StringComparison.Ordinal);

@@ -20,7 +20,7 @@ internal static class CalendarReader
 
     /// <summary>Returns one entry for each UID, also for those that have no date in the coming months.</summary>
     /// <exception cref="OperationCanceledException">The caller has cancelled.</exception>
-    public static Outcome<ImmutableArray<CalendarEntry>> Read(
+    public static Outcome<ImmutableArray<PublishedEntry>> Read(
         ReadOnlySpan<byte> file,
         DateOnly today,
         CancellationToken cancellation
@@ -38,7 +38,7 @@ internal static class CalendarReader
         }
 
         CalendarZones zones = new(lines.Zones);
-        var entries = ImmutableArray.CreateBuilder<CalendarEntry>();
+        var entries = ImmutableArray.CreateBuilder<PublishedEntry>();
         foreach (var blocks in lines.Events.GroupBy(KeyOf))
         {
             cancellation.ThrowIfCancellationRequested();
@@ -48,7 +48,7 @@ internal static class CalendarReader
         return entries.ToImmutable();
     }
 
-    private static CalendarEntry ReadEntry(string key, CalendarBlock[] blocks, CalendarZones zones, DateOnly today)
+    private static PublishedEntry ReadEntry(string key, CalendarBlock[] blocks, CalendarZones zones, DateOnly today)
     {
         var masters = blocks.Where(it => !it.Has("RECURRENCE-ID")).ToList();
         var isPrivate =

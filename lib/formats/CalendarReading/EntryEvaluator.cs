@@ -3,6 +3,7 @@ using Ical.Net.CalendarComponents;
 using Ical.Net.DataTypes;
 using Ical.Net.Evaluation;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Weekly;
 
 namespace NetworkBackend.FollowedCalendars.Reading;
 
@@ -33,7 +34,7 @@ internal sealed class EntryEvaluator(DateOnly today)
     }
 
     /// <exception cref="FormatException">The entry has no certain meaning, or exceeds a limit.</exception>
-    public CalendarEntry Evaluate(string key, ImmutableArray<CalendarEvent> events)
+    public PublishedEntry Evaluate(string key, ImmutableArray<CalendarEvent> events)
     {
         var master = LatestOf(events.Where(it => it.RecurrenceIdentifier is null));
         var usualStarts = master is null ? [] : StartsOf(master);
@@ -42,7 +43,7 @@ internal sealed class EntryEvaluator(DateOnly today)
             .GroupBy(UsualDayOf)
             .ToDictionary(it => it.Key, it => LatestOf(it)!);
         var named = master ?? overrides.Values.OrderBy(it => it.Summary is null).First();
-        CalendarEntry entry = new(key, EntryKind.Readable, ToOneLine(named.Summary) ?? "", ToOneLine(named.Location));
+        PublishedEntry entry = new(key, EntryKind.Readable, ToOneLine(named.Summary) ?? "", ToOneLine(named.Location));
         var usualDates = master is null ? [] : UsualDatesOf(master, usualStarts, entry);
         var dates = ApplyOverrides(usualDates, overrides, entry).Where(IsComing).OrderBy(it => it.Starts).ToList();
         var isIncomplete = dates.Exists(it => !it.IsCancelled && (it.Ends <= it.Starts || it.Title.Length == 0));
@@ -51,24 +52,33 @@ internal sealed class EntryEvaluator(DateOnly today)
             throw new FormatException("A date has no title or no end.");
         }
 
-        return entry with
+        var isCancelled = master is { IsActive: false };
+        var lastDay = usualStarts.Select(DateOnly.FromDateTime).Concat(overrides.Keys).DefaultIfEmpty().Max();
+        entry = entry with
         {
-            Dates = [.. dates.Select(it => master is { IsActive: false } ? it with { IsCancelled = true } : it)],
+            Dates = [.. dates.Select(it => isCancelled ? it with { IsCancelled = true } : it)],
             IsSeries = master?.RecurrenceRule is not null || usualStarts.Count > 1 || overrides.Count > 0,
-            Rhythm = master is null ? null : RhythmOf(master, usualStarts),
+            LastDay = lastDay > _horizon ? null : lastDay,
+            IsCancelled = isCancelled,
         };
+        var hasOnlyTimesOfDay = dates.TrueForAll(it => it.IsCancelled || it.Ends - it.Starts < TimeSpan.FromDays(1));
+        return usualStarts.Count > 0 && hasOnlyTimesOfDay
+            ? entry with
+            {
+                Rhythm = RhythmOf(master!, usualStarts),
+            }
+            : entry;
     }
 
-    private EntryRhythm? RhythmOf(CalendarEvent master, List<DateTime> starts)
+    private WeeklyTime? RhythmOf(CalendarEvent master, List<DateTime> starts)
     {
-        var length = LengthOf(master);
-        if (starts.Count == 0 || WeeklyRuleConversion.ToWeeklyTime(master, starts[0], length, today) is not { } time)
+        if (WeeklyRuleConversion.ToWeeklyTime(master, starts[0], LengthOf(master), today) is not { } time)
         {
             return null;
         }
 
         var last = DateOnly.FromDateTime(starts[^1]);
-        return new(time, DateOnly.FromDateTime(starts[0]), last > _horizon ? null : last);
+        return time with { From = DateOnly.FromDateTime(starts[0]), Until = last > _horizon ? null : last };
     }
 
     /// <summary>The starts by its rule and its <c>RDATE</c>s. The first one beyond the horizon is the last.</summary>
@@ -118,7 +128,7 @@ internal sealed class EntryEvaluator(DateOnly today)
         }
     }
 
-    private static List<EntryDate> UsualDatesOf(CalendarEvent master, List<DateTime> starts, CalendarEntry entry)
+    private static List<EntryDate> UsualDatesOf(CalendarEvent master, List<DateTime> starts, PublishedEntry entry)
     {
         var length = LengthOf(master);
         var exceptions = master.ExceptionDates.GetAllDates().ToLookup(it => it.HasTime && !master.IsAllDay);
@@ -129,19 +139,23 @@ internal sealed class EntryEvaluator(DateOnly today)
             throw new FormatException("The series has several dates on one day.");
         }
 
-        return starts.ConvertAll(start =>
-            new EntryDate(DateOnly.FromDateTime(start), start, start + length, entry.Title, entry.Place)
-            {
-                IsWholeDays = master.IsAllDay,
-                IsCancelled = excludedStarts.Contains(start) || excludedDays.Contains(start.Date),
-            }
-        );
+        return starts.ConvertAll(start => new EntryDate(
+            DateOnly.FromDateTime(start),
+            start,
+            start + length,
+            entry.Title,
+            entry.Place
+        )
+        {
+            IsWholeDays = master.IsAllDay,
+            IsCancelled = excludedStarts.Contains(start) || excludedDays.Contains(start.Date),
+        });
     }
 
     private static List<EntryDate> ApplyOverrides(
         List<EntryDate> usualDates,
         Dictionary<DateOnly, CalendarEvent> overrides,
-        CalendarEntry entry
+        PublishedEntry entry
     )
     {
         var dates = usualDates.ToDictionary(it => it.UsualDay);
@@ -149,7 +163,7 @@ internal sealed class EntryEvaluator(DateOnly today)
         {
             if (!changed.IsActive && dates.TryGetValue(day, out var usual))
             {
-                dates[day] = usual with { IsCancelled = true };
+                dates[day] = usual with { IsCancelled = true, IsPrivate = changed.Class == PrivateEntries.Class };
                 continue;
             }
 
@@ -160,6 +174,7 @@ internal sealed class EntryEvaluator(DateOnly today)
             {
                 IsWholeDays = changed.IsAllDay,
                 IsCancelled = !changed.IsActive,
+                IsPrivate = changed.Class == PrivateEntries.Class,
             };
         }
 

@@ -5,6 +5,8 @@ namespace NetworkBackend.FollowedCalendars.Reading;
 /// <summary>Recognises private appointments: by their class, or by the title that is published in their place.</summary>
 internal static class PrivateEntries
 {
+    public const string Class = "PRIVATE";
+
     private static readonly FrozenSet<string> busyTitles = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,
         "Busy",
@@ -41,8 +43,9 @@ internal static class PrivateEntries
         IsMarked(block) || SaysOnlyBusy(block) || privateTitles.Contains(block.ValueOf("SUMMARY") ?? "");
 
     /// <summary>A private date of a public series says only that the series does not meet then.</summary>
-    public static CalendarBlock AsCancelledIfPrivate(CalendarBlock block) =>
-        IsPrivate(block)
-            ? new([.. block.Lines.Where(it => CalendarLines.NameOf(it) == "RECURRENCE-ID"), "STATUS:CANCELLED"])
-            : block;
+    public static CalendarBlock AsCancelledIfPrivate(CalendarBlock block)
+    {
+        var date = block.Lines.Where(it => CalendarLines.NameOf(it) is "RECURRENCE-ID" or "SEQUENCE");
+        return IsPrivate(block) ? new([.. date, "STATUS:CANCELLED", $"CLASS:{Class}"]) : block;
+    }
 }

@@ -33,8 +33,8 @@ public class FolderLayout
             Assert.Equal([area], AreasOf("grains.interfaces", concept));
             Assert.Equal([area], testProjects.SelectMany(it => AreasOf(it, concept)).Distinct());
 
-            // Requests have pages at the desk, and no operation.
-            Assert.Equal(concept == "Requests" ? [] : [area], AreasOf("api", concept));
+            // Requests and followed calendars have pages at the desk, and no operation.
+            Assert.Equal(concept is "Requests" or "FollowedCalendars" ? [] : [area], AreasOf("api", concept));
         });
     }
 
@@ -76,6 +76,7 @@ public class FolderLayout
     [InlineData("lib/html", "NetworkBackend.Html")]
     [InlineData("lib/offering-lists", "NetworkBackend.Lists")]
     [InlineData("lib/places", "NetworkBackend.Places")]
+    [InlineData("lib/formats/CalendarReading", "NetworkBackend.FollowedCalendars.Reading")]
     [InlineData("lib/formats/Diff", "NetworkBackend.Shared.Texts")]
     [InlineData("lib/formats/DocumentWriters", "NetworkBackend.Shared.Exports")]
     [InlineData("lib/formats/FeedParsing", "NetworkBackend.Sources")]

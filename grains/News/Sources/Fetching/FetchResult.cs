@@ -12,6 +12,9 @@ internal sealed record FetchRequest(Uri Address, string? ETag, string? LastModif
 
     /// <summary>True to follow no redirect to another host.</summary>
     public bool StaysAtHost { get; init; }
+
+    /// <summary>True if the <c>User-Agent</c> has to begin like a browser's, as some Outlook tenants demand.</summary>
+    public bool BeginsLikeBrowser { get; init; }
 }
 
 /// <summary>The result of a request.</summary>

@@ -17,6 +17,8 @@ internal sealed partial class SourceFetcher(
     TimeProvider clock
 ) : IDisposable, ISingleton
 {
+    private const string BrowserPrefix = "Mozilla/5.0 (X11; Linux x86_64) Chrome/130.0.0.0";
+
     private static readonly TimeSpan queueTimeout = TimeSpan.FromMinutes(5);
 
     private readonly HttpClient _client = new(connections.CreateHandler()) { Timeout = Timeout.InfiniteTimeSpan };
@@ -171,7 +173,8 @@ internal sealed partial class SourceFetcher(
     private HttpRequestMessage CreateRequest(FetchRequest request)
     {
         HttpRequestMessage message = new(HttpMethod.Get, request.Address);
-        message.Headers.TryAddWithoutValidation("User-Agent", options.UserAgent);
+        var userAgent = request.BeginsLikeBrowser ? $"{BrowserPrefix} {options.UserAgent}" : options.UserAgent;
+        message.Headers.TryAddWithoutValidation("User-Agent", userAgent);
         message.Headers.TryAddWithoutValidation("Accept", request.AcceptedMediaTypes);
         message.Headers.TryAddWithoutValidation("Accept-Encoding", "gzip, br");
         AddHeaderIfGiven(message, "If-None-Match", request.ETag);

@@ -3,6 +3,7 @@ using NetworkBackend.Offerings;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.FollowedCalendars;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.Offerings.Importing;
@@ -40,7 +41,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
         {
             HelpTopics = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings],
             Icon = DeskIcon.Date,
-            Subpages = [ImportPages.MenuEntry, MenuEntryForServiceEvaluation],
+            Subpages = [ImportPages.MenuEntry, FollowedCalendarPages.MenuEntry, MenuEntryForServiceEvaluation],
         };
 
     public static DeskMenuEntry MenuEntryForMembers { get; } =

@@ -5,7 +5,7 @@ using NetworkBackend.FollowedCalendars.Reading;
 using NetworkBackend.Tests.Faults;
 using static NetworkBackend.Tests.FollowedCalendars.PublishedCalendars;
 
-namespace NetworkBackend.Tests.FollowedCalendars;
+namespace NetworkBackend.Tests.FollowedCalendars.Reading;
 
 public class ReadingPublishedCalendars
 {
@@ -50,7 +50,7 @@ public class ReadingPublishedCalendars
             ["18.03 11:00–13:00", "25.03 11:00–13:00 cancelled", "01.04 11:00–13:00 cancelled", "08.04 11:00–13:00"],
             DatesOf(entry)
         );
-        Assert.Equal(new DateOnly(2027, 4, 8), entry.Rhythm!.Last);
+        Assert.Equal(new DateOnly(2027, 4, 8), entry.Rhythm!.Until);
     }
 
     [Theory]
@@ -129,7 +129,7 @@ public class ReadingPublishedCalendars
     {
         var entry = ReadOne(Google($"{Walk}\nRRULE:{rule}"));
 
-        var time = entry.Rhythm?.Time;
+        var time = entry.Rhythm;
         var described = time is null ? null : $"{string.Join(' ', time.Days)} every {time.Every} {time.OfMonth}";
         Assert.Equal(expected, described?.Trim());
         Assert.NotEmpty(entry.Dates);
@@ -154,7 +154,7 @@ public class ReadingPublishedCalendars
     {
         var entry = ReadOne(Google($"{Walk}\nRRULE:FREQ=WEEKLY;{until}"));
 
-        Assert.Equal(last, entry.Rhythm!.Last?.ToString("O", CultureInfo.InvariantCulture));
+        Assert.Equal(last, entry.Rhythm!.Until?.ToString("O", CultureInfo.InvariantCulture));
         Assert.True(entry.Dates[^1].Day <= today.AddMonths(6));
     }
 
@@ -194,7 +194,7 @@ public class ReadingPublishedCalendars
     {
         var entries = Read(Google(Walk, $"UID:2\n{lines}\nLOCATION:Hjemme\nDTSTART:20261110T100000Z\nDURATION:PT1H"));
 
-        Assert.Equal(new CalendarEntry(entries[1].Key, EntryKind.Private), entries[1]);
+        Assert.Equal(new PublishedEntry(entries[1].Key, EntryKind.Private), entries[1]);
     }
 
     [Fact]
@@ -238,9 +238,8 @@ public class ReadingPublishedCalendars
     {
         var file = Google(Walk).TrimEnd();
 
-        Assert.All(
-            Enumerable.Range(0, file.Length),
-            length => Assert.Equal(CalendarReader.NotACalendar, TryRead(file[..length]).Refusal)
+        Assert.All(Enumerable.Range(0, file.Length), length =>
+            Assert.Equal(CalendarReader.NotACalendar, TryRead(file[..length]).Refusal)
         );
     }
 
@@ -256,14 +255,14 @@ public class ReadingPublishedCalendars
         Assert.Single(entries, it => !it.Dates.IsEmpty);
     }
 
-    private static Outcome<ImmutableArray<CalendarEntry>> TryRead(string file) =>
+    private static Outcome<ImmutableArray<PublishedEntry>> TryRead(string file) =>
         CalendarReader.Read(Encoding.UTF8.GetBytes(file), today, default);
 
-    private static ImmutableArray<CalendarEntry> Read(string file) => TryRead(file).Value;
+    private static ImmutableArray<PublishedEntry> Read(string file) => TryRead(file).Value;
 
-    private static CalendarEntry ReadOne(string file) => Assert.Single(Read(file));
+    private static PublishedEntry ReadOne(string file) => Assert.Single(Read(file));
 
-    private static IEnumerable<string> DatesOf(CalendarEntry entry) =>
+    private static IEnumerable<string> DatesOf(PublishedEntry entry) =>
         entry.Dates.Select(it =>
             FormattableString.Invariant(
                 $"{it.Starts:dd.MM HH:mm}–{it.Ends:HH:mm}{(it.IsCancelled ? " cancelled" : "")}"

@@ -18,7 +18,7 @@ internal enum EntryKind
 /// <param name="Key">A digest of its UID, which can contain names and addresses.</param>
 /// <param name="Title">In one line.</param>
 /// <param name="Place">In one line; null for none.</param>
-internal sealed record CalendarEntry(string Key, EntryKind Kind, string Title = "", string? Place = null)
+internal sealed record PublishedEntry(string Key, EntryKind Kind, string Title = "", string? Place = null)
 {
     /// <summary>Its dates from today and six months ahead, earliest first, with the cancelled ones.</summary>
     public ImmutableArray<EntryDate> Dates { get; init; } = [];
@@ -26,14 +26,15 @@ internal sealed record CalendarEntry(string Key, EntryKind Kind, string Title = 
     /// <summary>True if it has a rule or several dates.</summary>
     public bool IsSeries { get; init; }
 
-    /// <summary>Its rule, if an offering can express that.</summary>
-    public EntryRhythm? Rhythm { get; init; }
-}
+    /// <summary>Its rule with its first and last day, if an offering can express that.</summary>
+    public WeeklyTime? Rhythm { get; init; }
 
-/// <summary>The rule of a series, as a weekly time.</summary>
-/// <param name="First">Its first date, from whose week every second week counts.</param>
-/// <param name="Last">Its last date; null if that is more than six months ahead.</param>
-internal sealed record EntryRhythm(WeeklyTime Time, DateOnly First, DateOnly? Last);
+    /// <summary>The last day of a series; null if that is more than six months ahead.</summary>
+    public DateOnly? LastDay { get; init; }
+
+    /// <summary>True if it is cancelled as a whole.</summary>
+    public bool IsCancelled { get; init; }
+}
 
 /// <summary>One date of an entry, in Norwegian local time.</summary>
 /// <param name="UsualDay">The day that it has in its series. It stays the same when the date moves.</param>
@@ -45,6 +46,9 @@ internal sealed record EntryDate(DateOnly UsualDay, DateTime Starts, DateTime En
     public bool IsWholeDays { get; init; }
 
     public bool IsCancelled { get; init; }
+
+    /// <summary>True if only this date is private. It then counts as cancelled.</summary>
+    public bool IsPrivate { get; init; }
 
     public DateOnly Day => DateOnly.FromDateTime(Starts);
 }
