@@ -10,7 +10,17 @@ internal static class ApiReferenceChapterGroups
         new("Directory", "Centres", "Networks", "Members", "Persons", "Topics", "Pages", "Search"),
         new("News", "Updates", "External updates", "Feeds", "Feed files", "Pictures", "Files", "Sources", "WebSub"),
         new("Consultations", "Consultations"),
-        new("Activities", "Agenda", "Offerings", "Activities", "Calendars", "Proceedings", "Evaluations", "Evidence"),
+        new(
+            "Activities",
+            "Agenda",
+            "Offerings",
+            "External programme",
+            "Activities",
+            "Calendars",
+            "Proceedings",
+            "Evaluations",
+            "Evidence"
+        ),
         new("Operations", "Keys", "Changes", "Webhooks", "Streams", "Audit", "Status", "Health"),
     ];
 

@@ -1,5 +1,6 @@
 using NetworkBackend.Api.Activities;
 using NetworkBackend.Api.Agendas;
+using NetworkBackend.Api.Agendas.Reconciling;
 using NetworkBackend.Api.Centres;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.Consultations;
@@ -19,7 +20,7 @@ namespace NetworkBackend.Api;
 internal static class MainJobs
 {
     public static IReadOnlyList<MainJob> All { get; } =
-    [ShowNewsAndActivities, PublishJointNews, SignPeopleUp, KeepACopy, AnswerAConsultation];
+    [ShowNewsAndActivities, PublishJointNews, SendYourProgramme, SignPeopleUp, KeepACopy, AnswerAConsultation];
 
     private static MainJob ShowNewsAndActivities =>
         new(
@@ -83,6 +84,27 @@ internal static class MainJobs
         )
         {
             Advice = "If the news is already on your website, [mirror its posts](/docs/manual/api/mirror) instead.",
+        };
+
+    private static MainJob SendYourProgramme =>
+        new(
+            "Send your programme",
+            "/docs/manual/api/programme",
+            [
+                new(
+                    ExternalProgrammeOperations.PutOffering,
+                    "Send a weekly group under your own id, as often as you like."
+                ),
+                new(ExternalProgrammeOperations.PutActivity, "Send an event in the same way."),
+                new(ExternalProgrammeOperations.ListActivities, "List the coming events that you have sent.")
+                {
+                    Path = "/v1/external-activities/sagatun",
+                },
+                new(ExternalProgrammeOperations.DeleteActivity, "Cancel one that your system no longer has."),
+            ]
+        )
+        {
+            Advice = "Only the fields that you change are applied, so staff's own edits and cancellations stay.",
         };
 
     private static MainJob SignPeopleUp =>

@@ -22,6 +22,8 @@ public sealed class NetworkClient
         Updates = new(_transport);
         Registrations = new(_transport);
         ExternalUpdates = new(_transport);
+        ExternalOfferings = new(_transport, "/v1/external-offerings");
+        ExternalActivities = new(_transport, "/v1/external-activities");
         Uploads = new(_transport);
         Responses = new(_transport);
         Networks = new(_transport);
@@ -39,6 +41,10 @@ public sealed class NetworkClient
     public RegistrationsClient Registrations { get; }
 
     public ExternalUpdatesClient ExternalUpdates { get; }
+
+    public ExternalItemsClient<ExternalOffering> ExternalOfferings { get; }
+
+    public ExternalItemsClient<ExternalActivity> ExternalActivities { get; }
 
     public UploadsClient Uploads { get; }
 

@@ -7,7 +7,7 @@ internal static class ClosingOperations
     private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "the centre");
 
     public static Operation CloseDays { get; } = Operation.CreateWrite(
-        "closeDays", "Closes a centre for some days, and cancels its offerings and activities or lets them go ahead.", "centres.write").WithAccess(editors);
+        "closeDays", "Closes a centre for some days, and cancels its offerings and activities or lets them go ahead.", "hours.write").WithAccess(editors);
     public static Operation ReopenDays { get; } = Operation.CreateWrite(
-        "reopenDays", "Opens a centre on days that were closed, and undoes cancellations.", "centres.write").WithAccess(editors);
+        "reopenDays", "Opens a centre on days that were closed, and undoes cancellations.", "hours.write").WithAccess(editors);
 }

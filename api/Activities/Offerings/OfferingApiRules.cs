@@ -12,7 +12,7 @@ internal static class OfferingApiRules
             `publish: true`.
 
             - **States**: an offering goes through `draft` → `published` ↔ `paused`. An offering in any of these states
-              can become `ended`, which is final.
+              can become `ended`, which is final unless a [program](/docs/external-programme) has deleted it.
             - **Unchecked**: staff confirm with `POST …/check` that an offering's details are still right. After 180
               days without a confirmation, the offering is hidden from the lists and the centre's calendar.
             - **Members only**: `audience: members` shows the offering only to the organisations that belong to one of

@@ -7,8 +7,14 @@ namespace NetworkBackend.Api.Http.Addresses;
 /// </summary>
 internal static class ExternalIdPath
 {
+    private const int MaxIdLength = 500;
+
     public static bool EndsInExternalId(string path) =>
-        path.Split('/') is ["", "v1", "external-updates", not "", not ""];
+        path.Split('/')
+            is ["", "v1", "external-updates" or "external-offerings" or "external-activities", not "", not ""];
+
+    public static bool IsValid(string externalId) =>
+        !string.IsNullOrWhiteSpace(externalId) && externalId.Length <= MaxIdLength && !externalId.Any(char.IsControl);
 
     /// <summary>
     /// The route value will not do: it has <c>%2F</c> both for a slash and for those three characters.

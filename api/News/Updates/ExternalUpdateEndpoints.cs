@@ -8,8 +8,6 @@ namespace NetworkBackend.Api.Updates;
 
 internal sealed class ExternalUpdateEndpoints : IEndpoints
 {
-    private const int MaxIdLength = 500;
-
     private static readonly Problem invalidId = new(
         422,
         "update.external_id",
@@ -38,7 +36,7 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (string.IsNullOrWhiteSpace(externalId) || externalId.Length > MaxIdLength || externalId.Any(char.IsControl))
+        if (!ExternalIdPath.IsValid(externalId))
         {
             return invalidId;
         }

@@ -1,4 +1,5 @@
 import { Changes } from "./changes.js";
+import { ExternalItems } from "./external-items.js";
 import { ExternalUpdates } from "./external-updates.js";
 import { Feeds } from "./feeds.js";
 import { Keys } from "./keys.js";
@@ -6,6 +7,7 @@ import { Networks } from "./networks.js";
 import { Registrations } from "./registrations.js";
 import { Responses } from "./responses.js";
 import { type ApiResponse, type CallOptions, type ClientOptions, type RequestOptions, Transport } from "./transport.js";
+import type { ExternalActivity, ExternalOffering } from "./types.js";
 import { Updates } from "./updates.js";
 import { Uploads } from "./uploads.js";
 import type { Query } from "./urls.js";
@@ -17,6 +19,8 @@ export class NetworkClient {
   readonly updates: Updates;
   readonly registrations: Registrations;
   readonly externalUpdates: ExternalUpdates;
+  readonly externalOfferings: ExternalItems<ExternalOffering>;
+  readonly externalActivities: ExternalItems<ExternalActivity>;
   readonly uploads: Uploads;
   readonly responses: Responses;
   readonly networks: Networks;
@@ -32,6 +36,8 @@ export class NetworkClient {
     this.updates = new Updates(this.#transport);
     this.registrations = new Registrations(this.#transport);
     this.externalUpdates = new ExternalUpdates(this.#transport);
+    this.externalOfferings = new ExternalItems(this.#transport, "external-offerings");
+    this.externalActivities = new ExternalItems(this.#transport, "external-activities");
     this.uploads = new Uploads(this.#transport);
     this.responses = new Responses(this.#transport);
     this.networks = new Networks(this.#transport);

@@ -235,6 +235,106 @@ export interface ExternalUpdateSummary {
   locked: boolean;
 }
 
+/** A weekly offering of your system. An omitted field changes nothing, and an empty one is removed. */
+export interface ExternalOffering {
+  texts: UpdateText[];
+  kind?: "self-help-group" | "drop-in" | "open-group" | "peer-support" | "recovery-contact" | "course";
+  times?: WeeklyTime[];
+  from?: string;
+  until?: string;
+  /** All the coming dates that you have moved, or cancelled with empty `times`. */
+  exceptions?: { date: string; until?: string; times: { starts: string; ends: string }[]; reason?: string }[];
+  holidays?: "closed" | "open";
+  town?: string;
+  venue?: string;
+  address?: string;
+  /** True to publish the address although the offering has withheld its own. */
+  revealAddress?: boolean;
+  location?: ItemLocation;
+  facilities?: ("step-free" | "toilet" | "hearing-loop" | "quiet-room")[];
+  price?: string;
+  access?: WayToCome;
+  forWhom?: ("users" | "relatives" | "young-people" | "staff")[];
+  languages?: string[];
+  firstTime?: string;
+  topics?: string[];
+  tags?: string[];
+  shownIn?: string[];
+  audience?: "public" | "members";
+  networks?: string[];
+  /** False leaves a new offering as a draft for staff. */
+  publish?: boolean;
+  /** The id of an existing offering, which gets yours. */
+  adopt?: string;
+}
+
+type WayToCome = "walk-in" | "contact-first" | "sign-up" | "referral";
+type ItemLocation = { kind: "house" | "elsewhere"; centre?: string };
+
+/** In Norwegian local time, such as `18:00`. */
+type WeeklyTime = {
+  days: ("mon" | "tue" | "wed" | "thu" | "fri" | "sat" | "sun")[];
+  starts: string;
+  ends: string;
+  /** 2 for every second week. */
+  every?: number;
+  ofMonth?: "first" | "second" | "third" | "fourth" | "last";
+  from?: string;
+  until?: string;
+};
+
+/** An activity of your system. An omitted field changes nothing, and an empty one is removed. */
+export interface ExternalActivity {
+  title: string;
+  starts?: string;
+  ends?: string;
+  /** The days, if the hours are unknown. */
+  period?: string;
+  /** All sessions, such as the evenings of a course. */
+  programme?: { title: string; starts: string; ends: string }[];
+  summary?: string;
+  language?: string;
+  kind?: "gathering" | "conference" | "course" | "seminar" | "dialogue" | "debate";
+  format?: "physical" | "digital" | "hybrid";
+  place?: string;
+  location?: ItemLocation;
+  price?: string;
+  access?: WayToCome;
+  /** The seats for people who sign up on the server; 0 for no limit. */
+  capacity?: number;
+  signUpUrl?: string;
+  /** True if your own sign-up has no seats left. */
+  full?: boolean;
+  url?: string;
+  meetingUrl?: string;
+  topics?: string[];
+  tags?: string[];
+  network?: string;
+  listed?: boolean;
+  /** False leaves a new activity as a draft for staff. */
+  publish?: boolean;
+  /** True to announce it in the news when it is published. */
+  announce?: boolean;
+  /** The public reason for a move. */
+  reason?: string;
+  /** The id of an existing activity, which gets yours. */
+  adopt?: string;
+}
+
+export interface SentItemSummary {
+  externalId: string;
+  id: string;
+  /** True if it has ended, or is paused, postponed or cancelled. */
+  off: boolean;
+}
+
+export interface SentItem extends SentItemSummary {
+  result: "created" | "changed" | "unchanged";
+  changed: string[];
+  /** The parts that you have changed, and that cannot change on the server. */
+  waiting: string[];
+}
+
 export interface UploadedPicture {
   id: string;
   alt: string;

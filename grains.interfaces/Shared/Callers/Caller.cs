@@ -97,7 +97,13 @@ public sealed partial record Caller(
             return false;
         }
 
-        return Scopes.IsDefaultOrEmpty || Scopes.Contains(permission);
+        if (Scopes.IsDefaultOrEmpty || Scopes.Contains(permission))
+        {
+            return true;
+        }
+
+        // Opening hours are a part of a centre.
+        return permission == "hours.write" && Scopes.Contains("centres.write");
     }
 
     /// <summary>True if the caller may read what the organisation may see.</summary>

@@ -223,6 +223,16 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         var post = new { publish = false, texts = ExampleItems.InBokmal("Utkastet fra nettstedet", "") };
         await gateway.Operator.Put($"/v1/external-updates/{home}/Utkastet", post).IsStatus(201);
         await gateway.Operator.Put($"/v1/external-updates/{home}/post-17", post).IsStatus(201);
+        var group = new { texts = ExampleItems.InBokmal("Kor", ""), publish = false };
+        await gateway.Operator.Put($"/v1/external-offerings/{home}/Utkastet", group).IsStatus(201);
+        var evening = new
+        {
+            title = "Quiz",
+            starts = later,
+            ends = later.AddHours(1),
+            publish = false,
+        };
+        await gateway.Operator.Put($"/v1/external-activities/{home}/Utkastet", evening).IsStatus(201);
         _names["deleted"] = (await RunningGateway.Draft(gateway.Operator, home, "Utkastet som ble slettet")).Text("id");
         using var editor = await Visitor.SignInAt(gateway, home);
         await editor.Open($"/desk/{home}/saker/{_names["deleted"]}/fjern");

@@ -165,7 +165,11 @@ public class NamingWhatIsRefused(RunningGateway gateway)
         "activity registration certificate offering proceedings evaluation",
         "draftUpdate beginResponse putSection"
     )] // these can copy an activity's minutes
-    [InlineData("News", "update consent source recommendations", "changeActivity reshapeActivity")] // these change the announcement
+    [InlineData(
+        "News",
+        "update consent source recommendations",
+        "changeActivity reshapeActivity putExternalActivity deleteExternalActivity"
+    )] // these change the announcement
     [InlineData("Operations", "webhook audit", "")]
     public void the_problem_codes_of_an_area_are_listed_only_for_related_operations(
         string area,

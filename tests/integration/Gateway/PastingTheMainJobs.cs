@@ -71,6 +71,17 @@ public sealed partial class PastingTheMainJobs(RunningGateway gateway) : IDispos
         Assert.Single((await gateway.Operator.Get($"/v1/activities/{id}/registrations")).Items);
     }
 
+    [Fact]
+    public async Task the_programme_examples_publish_a_group_and_cancel_an_event()
+    {
+        await PasteJob("send-your-programme");
+
+        var owner = _commands[0].Split('/').SkipWhile(it => it != "external-offerings").ElementAt(1);
+        var activity = Assert.Single((await gateway.Public.Get($"/v1/activities?centre={owner}")).Items);
+        Assert.Equal("cancelled", activity.GetProperty("state").GetString());
+        Assert.Single((await gateway.Public.Get($"/v1/offerings?centre={owner}")).Items);
+    }
+
     public void Dispose() => _folder.Delete(recursive: true);
 
     /// <returns>The id of the first item that the job creates, and the invited centre.</returns>

@@ -77,6 +77,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
             [
                 "/docs/centres#listCentres",
                 "/docs/updates#draftUpdate",
+                "/docs/external-programme#putExternalOffering",
                 "/docs/activities#proposeActivity",
                 "/docs/changes#listExportParts",
                 "/docs/consultations#listConsultations",

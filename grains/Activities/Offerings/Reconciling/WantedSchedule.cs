@@ -11,8 +11,20 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
     /// <summary>Nobody plans further ahead, and the calendar ends.</summary>
     private const int MaxYearsAhead = 10;
 
-    public bool HasChangedTimes =>
-        wanted.Times is not null && (sent.Times is null || !WeeklyChanges.HaveSameDates(sent.Times, SentTimes, Today));
+    public bool HasChangedTimes
+    {
+        get
+        {
+            if (wanted.Times is null || sent.Times is null)
+            {
+                return wanted.Times is not null;
+            }
+
+            var times = SentTimes;
+            return LacksFirstWeek(sent.Times) != LacksFirstWeek(times)
+                || !WeeklyChanges.HaveSameDates(sent.Times, times, Today);
+        }
+    }
 
     public bool HasChangedDates =>
         wanted.Dates is not null && !ComingDates.Select(KeyOf).ToHashSet().SetEquals(sent.Dates.Where(IsComing));
@@ -137,6 +149,10 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
     private bool IsOwn(WeeklyException stored) => sent.OwnDates.Contains(KeyOf(stored));
 
     private bool IsComing(WeeklyException exception) => exception.Last >= Today;
+
+    /// <summary>Every second week without a first one cannot be told from every week by its dates.</summary>
+    private static bool LacksFirstWeek(WeeklyTimes week) =>
+        week.From is null && week.Times.Any(it => it is { Every: > 1, From: null });
 
     private static WeeklyException KeyOf(WeeklyException exception) =>
         OfferingTexts.ReplaceWithHashes(

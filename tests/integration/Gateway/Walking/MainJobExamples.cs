@@ -21,6 +21,36 @@ internal sealed class MainJobExamples(RunningGateway gateway, RecordedExamples e
         await jobs.PublishJointNews();
         await jobs.AnswerConsultation();
         await jobs.OrganiseActivity();
+        await jobs.SendProgramme();
+    }
+
+    private async Task SendProgramme()
+    {
+        var group = new
+        {
+            texts = ExampleItems.InBokmal("Turgruppe", "Vi går en rolig tur."),
+            town = "Hamar",
+            address = "Storgata 1",
+            times = new[]
+            {
+                new
+                {
+                    days = new[] { "tue" },
+                    starts = "11:00",
+                    ends = "13:00",
+                },
+            },
+        };
+        var evening = new
+        {
+            title = "Spillkveld",
+            place = "Hamar",
+            starts = "2099-09-15T18:00",
+            ends = "2099-09-15T20:00",
+        };
+        await Call("putExternalOffering", $"/v1/external-offerings/{owner}/G-4", group);
+        await Call("putExternalActivity", $"/v1/external-activities/{owner}/B-17", evening);
+        await Call("deleteExternalActivity", $"/v1/external-activities/{owner}/B-17", body: null);
     }
 
     private async Task PublishJointNews()
@@ -101,10 +131,11 @@ internal sealed class MainJobExamples(RunningGateway gateway, RecordedExamples e
         {
             "GET" => await editor.Get(path),
             "PUT" => await editor.Put(path, body, headers),
+            "DELETE" => await editor.Delete(path),
             "PATCH" => await editor.Patch(path, body!, headers),
             _ => await editor.Post(path, body, headers),
         };
-        Assert.InRange(reply.Status, 200, 201);
+        Assert.InRange(reply.Status, 200, 204);
         examples.ReplaceCall(name, path, body, reply, _replacements);
         return reply;
     }

@@ -1,6 +1,6 @@
 namespace NetworkBackend.Tests.Gateway.Walking;
 
-/// <summary>A centre's website sends an old post, and deletes it.</summary>
+/// <summary>A centre's website sends an old post, and deletes it. Its booking system does so with its programme.</summary>
 internal sealed partial class Story
 {
     private async Task WalkMirroring()
@@ -18,5 +18,22 @@ internal sealed partial class Story
         await Get(postPath);
         await Get($"/v1/external-updates/{_owner}");
         await Delete(postPath);
+
+        var group = new { texts = ExampleItems.InBokmal("Kor", "Vi synger.") };
+        await WalkExternalItem($"/v1/external-offerings/{_owner}", group);
+        var evening = new
+        {
+            title = "Quiz",
+            starts = "2099-09-15T18:00",
+            ends = "2099-09-15T20:00",
+        };
+        await WalkExternalItem($"/v1/external-activities/{_owner}", evening);
+    }
+
+    private async Task WalkExternalItem(string listPath, object item)
+    {
+        await Put($"{listPath}/item-17", item);
+        await Get(listPath);
+        await Delete($"{listPath}/item-17");
     }
 }

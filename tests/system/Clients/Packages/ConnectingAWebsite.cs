@@ -37,6 +37,7 @@ public class ConnectingAWebsite(Sandbox sandbox)
 
     [Theory]
     [InlineData("docs/api/mirror.md", "ts", "clients/typescript/test/mirror.ts")]
+    [InlineData("docs/api/programme.md", "ts", "clients/typescript/test/send-activities.ts")]
     [InlineData("clients/dotnet/README.md", "csharp", "tests/system/Clients/Packages/NightlyMirror.cs")]
     public void the_mirror_example_in_the_manual_matches_the_tested_program(string page, string language, string file)
     {

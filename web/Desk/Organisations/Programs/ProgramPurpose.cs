@@ -22,8 +22,16 @@ internal sealed record ProgramPurpose(
         "tilbud",
         words => words.ToKeepOfferings,
         words => words.RightsToOfferings,
-        "activities#weekly-offerings",
+        "programme",
         "offerings.write"
+    );
+
+    private static readonly ProgramPurpose openingHours = new(
+        "apningstider",
+        words => words.ToSetHours,
+        words => words.RightsToHours,
+        "closings",
+        "hours.write"
     );
 
     public static ImmutableArray<ProgramPurpose> All { get; } =
@@ -67,6 +75,7 @@ internal sealed record ProgramPurpose(
             "pictures.write"
         ),
         offerings,
+        openingHours,
         new(
             "pamelding",
             words => words.ToRegisterPeople,
@@ -93,7 +102,7 @@ internal sealed record ProgramPurpose(
     ];
 
     public static ImmutableArray<ProgramPurpose> AvailableFor(DeskContext at) =>
-        at.IsCentre ? All : All.Remove(offerings);
+        at.IsCentre ? All : All.RemoveRange([offerings, openingHours]);
 
     public static ImmutableArray<string> ScopesOf(IEnumerable<ProgramPurpose> purposes) =>
         [.. purposes.SelectMany(it => it.Scopes).Distinct()];

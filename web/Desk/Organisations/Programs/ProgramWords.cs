@@ -51,6 +51,7 @@ internal static class ProgramWords
             "Legge inn og endre faste tilbud",
             "Leggje inn og endre faste tilbod",
             "Add and edit offerings"];
+        public string ToSetHours => words["Endre åpningstider", "Endre opningstider", "Set opening hours"];
         public string ToRegisterPeople => words["Melde på folk", "Melde på folk", "Sign people up"];
         public string ToReadParticipants => words[
             "Melde på folk, og se hvem som deltar",
@@ -76,6 +77,10 @@ internal static class ProgramWords
             "Kan publisere og avslutte tilbud, og avlyse enkelte dager.",
             "Kan publisere og avslutte tilbod, og avlyse enkelte dagar.",
             "Can publish and end offerings, and cancel single dates."];
+        public string RightsToHours => words[
+            "Kan endre åpningstidene, og stenge senteret enkelte dager.",
+            "Kan endre opningstidene, og stengje senteret enkelte dagar.",
+            "Can change the opening hours, and close the centre on single days."];
         public string RightsToOwnRegistrations => words[
             "Kan rette og slette påmeldingene det selv har lagt inn. Ser ingen andre deltakere.",
             "Kan rette og slette påmeldingane det sjølv har lagt inn. Ser ingen andre deltakarar.",

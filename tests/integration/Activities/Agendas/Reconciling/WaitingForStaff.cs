@@ -102,6 +102,44 @@ public sealed class WaitingForStaff(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal($"{ProgrammeRecords.Today:O}", (await gateway.Operator.Get(path)).Text("checked"));
     }
 
+    [Fact]
+    public async Task a_list_changes_times_from_a_later_day_and_is_unchanged_when_it_is_pasted_again()
+    {
+        await Send(List, group);
+        var later = group with { Times = [group.Times!.Value[0] with { Starts = new(10, 0) }] };
+
+        await Send(List with { Ticked = [ProgrammeField.Times] }, later with { TimesFrom = Day });
+
+        var dates = await new ProgrammeRecords(gateway, _centre.Value).ReadAgenda(Day.AddDays(-1), Day);
+        Assert.Equal([11, 10], dates.Select(it => it.Hour));
+        var comparison = await Grains.Offering(_offering).CompareWithWanted(Caller.System, List, later, default);
+        Assert.Empty(comparison.Value!.Differences);
+    }
+
+    [Fact]
+    public async Task a_calendar_cannot_move_a_group_while_somebody_has_a_seat_on_one_of_its_dates()
+    {
+        await Send(Calendar, group);
+        var seats = new
+        {
+            owner = _centre.Value,
+            offering = _offering.Value,
+            kind = "gathering",
+            format = "physical",
+            title = "Kor",
+            starts = $"{Day:O}T11:00",
+            ends = $"{Day:O}T12:00",
+            publish = true,
+        };
+        var activity = await gateway.Operator.Post("/v1/activities", seats).IsStatus(201);
+        var person = new { name = "Kari Nordmann" };
+        await gateway.Operator.Post($"{activity.Header("Location")}/registrations", person).IsStatus(201);
+
+        var result = await Send(Calendar, group with { Times = [new([DayOfWeek.Monday], new(9, 0), new(10, 0))] });
+
+        Assert.Equal([ProgrammeField.Times], result.Waiting.ToArray());
+    }
+
     private static WantedActivity EventAt(int hour) =>
         new()
         {

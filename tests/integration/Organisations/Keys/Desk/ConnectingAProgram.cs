@@ -15,6 +15,7 @@ public class ConnectingAProgram(RunningGateway gateway)
     [InlineData("invitasjoner", "consents.write notices.read")]
     [InlineData("svar", "consultations.write notices.read responses.read responses.submit responses.write")]
     [InlineData("tilbud", "offerings.write")]
+    [InlineData("apningstider", "hours.write")]
     [InlineData("pamelding", "registrations.write")]
     [InlineData("deltakere", "registrations.read registrations.write")]
     public async Task a_key_issued_for_a_purpose_has_just_the_needed_scopes_and_is_shown_once(

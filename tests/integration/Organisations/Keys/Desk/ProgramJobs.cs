@@ -31,6 +31,7 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
             "endringer" => HearOfChanges(),
             "aktiviteter" => KeepActivities(),
             "tilbud" => KeepOfferings(),
+            "apningstider" => SetHours(),
             "pamelding" => RegisterPeople(readsAll: false),
             "deltakere" => RegisterPeople(readsAll: true),
             _ => throw new ArgumentOutOfRangeException(nameof(purpose)),
@@ -138,6 +139,21 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
         );
         await Send("POST", $"{activity}/again", new { starts = "2099-06-05T10:00" });
         await Send("POST", $"{activity}/shape", new { to = "cancelled", reason = "Sykdom" });
+    }
+
+    private async Task SetHours()
+    {
+        var times = new[]
+        {
+            new
+            {
+                days = new[] { "mon" },
+                starts = "10:00",
+                ends = "14:00",
+            },
+        };
+        await program.Put($"/v1/centres/{owner}/hours", new { visits = "walk-in", times }, ("If-None-Match", "*")).IsStatus(201);
+        await program.Patch($"/v1/centres/{owner}", new { name = "Nytt navn" }, IfMatch.Any).IsStatus(403);
     }
 
     private async Task KeepOfferings()
