@@ -23,9 +23,13 @@ internal static class PastDateComparison
             return PastDateChanges.None;
         }
 
-        // Staff may count a date from before it was published on the same day.
-        var firstDay = new[] { first, Oslo.DayOf(versions[0].Changed) }.Max();
+        // Staff may count dates from before it was published, which shows that its first times applied then.
         var present = versions[^1].Facts!.Times;
+        var countedEarlier = versions
+            .Where(it => !it.Facts!.Times.Times.SequenceEqual(present.Times))
+            .SelectMany(it => it.Counts.Take(1));
+        var knownFrom = countedEarlier.Select(it => it.Day).Append(Oslo.DayOf(versions[0].Changed)).Min();
+        var firstDay = new[] { first, knownFrom }.Max();
         List<DaySchedule> held = [];
         foreach (var (index, version) in versions.Index().Where(it => it.Item.State == OfferingState.Published))
         {

@@ -152,7 +152,9 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
                 ends = "14:00",
             },
         };
-        await program.Put($"/v1/centres/{owner}/hours", new { visits = "walk-in", times }, ("If-None-Match", "*")).IsStatus(201);
+        await program
+            .Put($"/v1/centres/{owner}/hours", new { visits = "walk-in", times }, ("If-None-Match", "*"))
+            .IsStatus(201);
         await program.Patch($"/v1/centres/{owner}", new { name = "Nytt navn" }, IfMatch.Any).IsStatus(403);
     }
 
