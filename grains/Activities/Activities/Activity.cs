@@ -475,6 +475,7 @@ internal sealed partial record Activity
                         Programme = reshaped.Programme,
                         MovedFrom = Schedule.OriginalStartAfterMove(reshaped.Times, reshaped.Programme),
                         SignUpUntil = reshaped.SignUpUntil ?? Facts.SignUpUntil,
+                        CertificateAfter = reshaped.CertificateAfter ?? Facts.CertificateAfter,
                     },
                     Sequence = IsPublic ? Sequence + 1 : Sequence,
                     UnansweredChoiceRule = reshaped.Unanswered,

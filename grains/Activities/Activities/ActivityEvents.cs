@@ -230,6 +230,10 @@ internal sealed record ActivityReshaped(
     /// <summary>The program, list or calendar that may take this cancellation back; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ProgrammeSender? Sender { get; init; }
+
+    /// <summary>The resulting number of days that a certificate needs; null keeps it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? CertificateAfter { get; init; }
 }
 
 /// <summary>Coming days differ after an edit, or after a change to the host centre or the offering.</summary>

@@ -24,6 +24,24 @@ internal sealed partial record Activity
         };
 
     /// <summary>
+    /// People may miss as many days as before when the organisers cancel some: three of four become two of three. A
+    /// cancelled day that returns counts again. Null if the number stays.
+    /// </summary>
+    private int? DaysRequiredAfterChangeTo(PlannedTime times, ImmutableArray<ShownSession> programme)
+    {
+        if (DaysRequiredForCertificate is not ({ } required and > 1) || times.Starts is null || DaysIfMultiDay.IsEmpty)
+        {
+            return null;
+        }
+
+        var days = PlannedDays.Of(times, programme);
+        var added = Math.Max(1, days.Length) - DaysIfMultiDay.Length;
+        var returned = (CourseHistory?.Dropped ?? []).Select(it => it.Day).Intersect(days.Except(DaysIfMultiDay));
+        var difference = Math.Min(added, returned.Count());
+        return difference == 0 ? null : Math.Max(1, required + difference);
+    }
+
+    /// <summary>
     /// The days on which a registrant was there; empty for an activity of one day. Attendance that an earlier release
     /// recorded without a day counts for the first.
     /// </summary>

@@ -311,6 +311,7 @@ internal sealed partial record Activity
         {
             HasOtherPlace = hasOtherPlace,
             SignUpUntil = schedule.Value.SignUpUntil,
+            CertificateAfter = DaysRequiredAfterChangeTo(times!, schedule.Value.Programme),
         };
         var isSameShape = HaltState == With(reshaped).HaltState && format == Format && !isRescheduled && !hasOtherPlace;
         reshaped = reshaped with { Told = isSameShape ? null : OrganisersOtherThanCaller(by), By = by.Organisation };
