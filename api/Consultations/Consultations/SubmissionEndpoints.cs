@@ -81,11 +81,8 @@ internal sealed class SubmissionEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).Submit(write.Command, write.Body.ToSubmission(), cancellation);
-        return outcome.ToResult(SubmissionResponse.From) with
-        {
-            Status = StatusCodes.Status201Created,
-            Location = $"/v1/consultations/{id}/submission",
-        };
+        var result = await ToResultWithText(outcome, grains, cancellation);
+        return result with { Status = StatusCodes.Status201Created, Location = $"/v1/consultations/{id}/submission" };
     }
 
     private static async Task<ApiResult<SubmissionResponse>> GetSubmission(
@@ -96,7 +93,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).Submission(caller, cancellation);
-        return outcome.ToResult(SubmissionResponse.From);
+        return await ToResultWithText(outcome, grains, cancellation);
     }
 
     private static async Task<FileResult> GetSubmittedFile(
@@ -121,7 +118,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         var outcome = await grains
             .Consultation(id)
             .ChangeSubmission(command, write.Command.Expected, change, cancellation);
-        return outcome.ToResult(SubmissionResponse.From, "full");
+        return await ToResultWithText(outcome, grains, cancellation, "full");
     }
 
     private static async Task<ApiResult<SubmissionResponse>> RecordOutcome(
@@ -136,7 +133,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         var outcome = await grains
             .Consultation(id)
             .RecordOutcome(command, write.Command.Expected, [.. points], cancellation);
-        return outcome.ToResult(SubmissionResponse.From, "full");
+        return await ToResultWithText(outcome, grains, cancellation, "full");
     }
 
     private static async Task<ApiResult<SubmissionResponse>> FindByFileHash(
@@ -148,10 +145,21 @@ internal sealed class SubmissionEndpoints : IEndpoints
     {
         var found = await grains.ConsultationQueries.OfFile(sha256, cancellation);
         return found.Succeeded
-            ? (await grains.Consultation(found.Value).Submission(caller, cancellation)).ToResult(
-                SubmissionResponse.From
-            )
+            ? await GetSubmission(found.Value, caller, grains, cancellation)
             : found.Refusal.ToProblem();
+    }
+
+    private static async Task<ApiResult<SubmissionResponse>> ToResultWithText(
+        Outcomes.Outcome<SubmissionView> outcome,
+        IGrainFactory grains,
+        CancellationToken cancellation,
+        string? variant = null
+    )
+    {
+        var text = outcome.Succeeded
+            ? await grains.Consultation(outcome.Value.Consultation).SubmittedText(cancellation)
+            : null;
+        return outcome.ToResult(it => SubmissionResponse.From(it) with { Text = text?.Value }, variant);
     }
 
     private sealed record Export(ResponseFormat Format)

@@ -205,6 +205,12 @@ internal sealed record SubmissionResponse(
     ImmutableArray<OutcomePointRecord> Outcome
 ) : IHasEntityTag
 {
+    /// <summary>
+    /// The title and the sections in Markdown, without what was erased later. Omitted until the response is public.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Text { get; init; }
+
     /// <summary>Those who stand behind it: they signed, with or without exceptions.</summary>
     public ImmutableArray<OrganisationId> Supporters { get; init; }
 

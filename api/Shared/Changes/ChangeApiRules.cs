@@ -15,7 +15,7 @@ internal static class ChangeApiRules
             |---|---|---|
             | `centre` | `/v1/centres/{id}` | its [opening hours](/docs/centres#putHours), `…/hours`. `hours.changed` has the centre's `url`, because the centre's `contact.openingHours` can be computed from the hours |
             | `update` | `/v1/updates/{id}` | `…/recommendations`, which are published and removed together with the update |
-            | `consultation` | `/v1/consultations/{id}` | `…/submission` |
+            | `consultation` | `/v1/consultations/{id}` | `…/submission`, which has the `text` of the submitted response |
             | `activity` | `/v1/activities/{id}` | all four paths of the next two rows |
             | `proceedings` | `/v1/activities/{id}/minutes` | `/v1/activities/{id}/groupwork` |
             | `evaluation` | `/v1/activities/{id}/evaluation` | `…/results` |

@@ -66,7 +66,7 @@ internal sealed record LeftOutResponse(string Of, string Address, string What)
         new("activity", "/v1/activities/{id}/groupwork", "The group work and its versions."),
         new("activity", "/v1/activities/{id}/evaluation", "The questions of the evaluation."),
         new("activity", "/v1/activities/{id}/evaluation/results", "The results of the evaluation."),
-        new("consultation", "/v1/consultations/{id}/submission", "The submitted response, with its files."),
+        new("consultation", "/v1/consultations/{id}/submission", "The submitted response, with its text and files."),
         new("file", "/v1/files/{id}", "The files that updates name in `files`."),
         new(
             "picture",

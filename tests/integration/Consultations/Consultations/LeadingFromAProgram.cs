@@ -72,7 +72,10 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         await _lead.Patch($"{_consultation}/submission", new { sent = true }, ("If-Match", made.Tag!)).IsStatus(200);
 
         await Tests.Waiting.Until(async () => (await gateway.Public.Get(announcement)).Status == 200);
-        Assert.Equal(made.Text("sha256"), (await gateway.Public.Get($"{_consultation}/submission")).Text("sha256"));
+        var published = await gateway.Public.Get($"{_consultation}/submission");
+        Assert.Equal(made.Text("sha256"), published.Text("sha256"));
+        Assert.False(made.Json.TryGetProperty("text", out _));
+        Assert.Contains("Takk.", published.Text("text"), StringComparison.Ordinal);
         Assert.Empty(await TasksOf(_lead, _leadId));
         await _lead
             .Patch($"{_consultation}/submission", new { sent = false }, IfMatch.Any)
@@ -189,7 +192,9 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
                 }
             )
             .IsStatus(200);
-        Assert.False(await Shows($"{_consultation}/submission", "\"text\""));
+        var submission = await gateway.Public.Get($"{_consultation}/submission");
+        var signatories = submission.Json.GetProperty("signatories").EnumerateArray();
+        Assert.DoesNotContain(signatories, it => it.TryGetProperty("text", out _));
     }
 
     private async Task<Reply> Begin(

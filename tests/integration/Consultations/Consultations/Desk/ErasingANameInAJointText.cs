@@ -65,6 +65,9 @@ public class ErasingANameInAJointText(RunningGateway shared)
             var database = _gateway.Services.GetRequiredService<IDatabase>();
             Assert.Empty(await EveryTable.FindContaining(database, $"Siri {_name}"));
             Assert.Equal(["journal"], await EveryTable.FindContaining(database, _name));
+            var submission = await _gateway.Public.Get($"{Hearing}/submission");
+            Assert.DoesNotContain(_name, submission.Text("text"), StringComparison.Ordinal);
+            Assert.Contains(KeptText, submission.Text("text"), StringComparison.Ordinal);
             await desk.Open($"/horingssvar/{_id}");
             Assert.Matches($"(?s)En del av dokumentet er slettet.*{KeptText}", desk.Text);
         });
