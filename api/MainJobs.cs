@@ -62,7 +62,7 @@ internal static class MainJobs
         {
             Advice = """
                 These requests need no key, and also work from a browser. Follow `next` for the rest of a list. `place`
-                takes a name or a postcode, but no municipality number, and selects everything within 60 kilometres.
+                takes a name or a postcode, but no municipality number, and selects everything within `radius`, by default 60 km.
 
                 The statistics leave out weekly offerings, and count a joint activity for each organiser. For a total of
                 several centres, add up `attended` in the activities' `pools` instead.

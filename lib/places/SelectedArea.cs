@@ -9,6 +9,9 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
 {
     private const StringSplitOptions Trimmed = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
 
+    /// <summary>Kilometres around each place; null for the usual reach.</summary>
+    public int? Radius { get; init; }
+
     /// <summary>The place, if there is nothing else.</summary>
     public SoughtPlace? OnlyPlace => this is { AroundPlaces: [var onlyPlace], InCounties: [] } ? onlyPlace : null;
 
@@ -18,11 +21,12 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
     /// What a selection's place means; null if it is nowhere in Norway. A visitor sees a guess and can correct it, but
     /// the reader of a feed cannot. So a guess comes last here.
     /// </summary>
-    public static SelectedArea? FromText(string text)
+    public static SelectedArea? FromText(string text, int? radius = null)
     {
         var sought = PlaceLocator.FindSoughtPlace(text);
         var one = sought is null ? null : new SelectedArea([sought], []);
-        return sought is { IsGuess: false } || IsDistrictAndTown(text) ? one : FromList(text) ?? one;
+        var area = sought is { IsGuess: false } || IsDistrictAndTown(text) ? one : FromList(text) ?? one;
+        return area is null ? null : area with { Radius = radius };
     }
 
     /// <summary>What a selection's counties mean; null if it has none.</summary>
@@ -32,7 +36,7 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
     public bool Contains(Place? place) =>
         place is not null
         && (
-            AroundPlaces.Any(it => it.Place.IsWithin(PlaceLocator.Reach, place))
+            AroundPlaces.Any(it => it.Place.IsWithin(Radius ?? PlaceLocator.Reach, place))
             || (!InCounties.IsEmpty && InCounties.Contains(PlaceList.Instance.CountyOf(place)))
         );
 

@@ -77,6 +77,21 @@ function complain(place, reason) {
   place.prepend(message);
 }
 
+/**
+ * A list of some days promises every date, so its later pages follow the first.
+ * @param {HTMLElement} list
+ * @param {Document} page
+ * @returns {Promise<void>}
+ */
+async function addLaterPages(list, page) {
+  const next = [...page.getElementsByTagName('atom:link')].find((it) => it.getAttribute('rel') === 'next')?.getAttribute('href');
+  if (!next) return;
+  const answer = await fetch(next, { credentials: 'omit', referrerPolicy: 'no-referrer' });
+  const later = new DOMParser().parseFromString(await answer.text(), 'text/xml');
+  list.append(...[...later.querySelectorAll('item')].map(show));
+  await addLaterPages(list, later);
+}
+
 /** @param {HTMLElement} place */
 async function fill(place) {
   const address = place.dataset.feed?.trim() ?? '';
@@ -90,6 +105,7 @@ async function fill(place) {
   const list = make('ul', { lang: textsOf(feed.documentElement, 'language')[0] ?? 'nb' });
   list.append(...[...feed.querySelectorAll('item')].map(show));
   if (list.firstChild) place.prepend(list);
+  if (/[?&]days=/.test(address)) await addLaterPages(list, feed);
 }
 
 document.querySelectorAll('[data-feed]').forEach((it) => fill(/** @type {HTMLElement} */ (it)).catch(() => {}));

@@ -90,7 +90,8 @@ internal static class AgendaApiRules
             [FeedOperations.GetActivityFeed, SelectionOperations.GetAgendaFeed],
             """
             Lists what is on, with only the next date of each offering and activity. If you send `from`, feeds instead
-            have each item's first date in the requested period, even if that date has passed.
+            have each item's first date in the requested period, even if that date has passed. A cancelled date is
+            followed by the next one that takes place. With `days`, feeds list every date in so many days.
 
             An item's start and end times are in its title. Items have no `pubDate`, because websites would sort by it
             and so change the order. Each date has its own `guid`, so that feed readers show next week's meeting of a

@@ -34,7 +34,8 @@ internal static class AgendaQueryParameters
         }
 
         var agendaSelection = AgendaSelection.Of(selection, today);
-        var until = selection.To is null ? agendaSelection.From.AddDays(UsualDays - 1) : agendaSelection.Until;
+        var hasEnd = agendaSelection.Selection.To is not null;
+        var until = hasEnd ? agendaSelection.Until : agendaSelection.From.AddDays(UsualDays - 1);
         if (until < agendaSelection.From || until.DayNumber - agendaSelection.From.DayNumber >= maxDays)
         {
             return null;

@@ -24,7 +24,9 @@ internal sealed record AgendaFeedFilter(Selection Selection, Page Page)
     public static ValueTask<AgendaFeedFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new AgendaFeedFilter(query.ReadSelection(SelectionRules.Agenda), query.ReadPaginationParameters()));
+        var selection = query.ReadSelection(SelectionRules.Agenda);
+        var usualLimit = selection.Days is null ? Page.Usual : Page.MaxSize;
+        return new(new AgendaFeedFilter(selection, query.ReadPaginationParameters(usual: usualLimit)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -40,7 +42,7 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
     public async Task<FeedOutput> ReadAgendaFeed(FeedRequest request, SiteContext at, CancellationToken cancellation)
     {
         var page = request.Page;
-        var selection = AgendaSelection.NextOfEach(request.Selection, at.Today);
+        var selection = AgendaSelection.ForFeed(request.Selection, at.Today);
         var agenda = await AgendaFeedPage.Read(grains, selection, page.OccurrenceCursor, page.Limit, at, cancellation);
         var items = agenda.Items.AsEnumerable();
         if (request.Format == FeedFormat.Rss)

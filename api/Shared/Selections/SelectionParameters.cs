@@ -65,11 +65,22 @@ internal static class SelectionParameters
             ),
             "place" when rules.Parameters.Contains("county") => TextParameter(
                 name,
-                "Only items within 60 kilometres of this municipality, town or postcode, or of several with commas. A county means `county`."
+                "Only items within `radius` of this municipality, town or postcode, or of several with commas. A county means `county`."
             ),
             "place" => TextParameter(
                 name,
                 "Only items within 60 kilometres of this municipality, town or postcode in Norway, as people type it."
+            ),
+            "radius" => new(
+                name,
+                $"Kilometres around `place`, as the crow flies, from 1 to {SelectionReader.MaxRadius}. Default: 60.",
+                typeof(int)
+            ),
+            "days" => new(
+                name,
+                $"Instead of `to`: so many days from today or from `from`, at most {SelectionReader.MaxDays}. "
+                    + "Feeds then list every date, 100 to a page, and not only the next of each item.",
+                typeof(int)
             ),
             "county" => TextParameter(
                 name,

@@ -41,6 +41,12 @@ public sealed record Selection
     /// <summary>Within 60 km of this town or postcode, or of several municipalities with commas between them.</summary>
     public string? Place { get; init; }
 
+    /// <summary>Kilometres around <see cref="Place"/>, instead of 60.</summary>
+    public int? Radius { get; init; }
+
+    /// <summary>Only in the agenda, instead of <see cref="To"/>: so many days. Feeds then list every date.</summary>
+    public int? Days { get; init; }
+
     /// <summary>Words to search for.</summary>
     public string? Q { get; init; }
 
@@ -74,6 +80,8 @@ public sealed record Selection
                 ["anyTime"] = Flag(AnyTime),
                 ["placeholder"] = Flag(Placeholder),
                 ["place"] = Place,
+                ["radius"] = Radius?.ToString(CultureInfo.InvariantCulture),
+                ["days"] = Days?.ToString(CultureInfo.InvariantCulture),
                 ["q"] = Q,
                 ["from"] = From?.Text,
                 ["to"] = To?.Text,

@@ -44,6 +44,10 @@ export interface Selection {
   placeholder?: boolean;
   /** Within 60 km of this town or postcode, or of several municipalities with commas between them. */
   place?: string;
+  /** Kilometres around `place`, instead of 60. */
+  radius?: number;
+  /** Only in the agenda, instead of `to`: so many days. Feeds then list every date. */
+  days?: number;
   /** Words to search for. */
   q?: string;
   /** A date, which is included, or a time. */

@@ -51,7 +51,7 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     public Selection Selection { get; init; } = Selection.All;
 
     /// <summary>
-    /// The selection's place: what is within 60 kilometres, and what is online. An unknown one selects everything.
+    /// The selection's place: what is within its radius, and what is online. An unknown one selects everything.
     /// </summary>
     public string? Place
     {
@@ -123,31 +123,48 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     [Id(14)]
     public bool WithCancelledCourseDays { get; init; }
 
+    /// <summary>
+    /// With <see cref="IsFirstOfEach"/>: true to follow a cancelled first date with the next one that takes place.
+    /// </summary>
+    [Id(20)]
+    public bool WithResumptions { get; init; }
+
     /// <summary>Everything that is not over, however far ahead.</summary>
     public static AgendaSelection Coming(DateOnly today) =>
         new(today, Latest) { IsFromNow = true, WithRoughTimes = true };
 
     /// <summary>The days that the period of a selection touches. By default it begins today, and has no end.</summary>
-    public static AgendaSelection Of(Selection selection, DateOnly today) =>
-        new(
-            selection.From is { } from ? LocalDayOf(from.UtcTicks) : today,
-            selection.To is { } to ? LocalDayOf(to.UtcTicks - 1) : Latest
-        )
+    public static AgendaSelection Of(Selection selection, DateOnly today)
+    {
+        var first = selection.From is { } from ? LocalDayOf(from.UtcTicks) : today;
+        if (selection.Days is { } days)
         {
-            Selection = selection,
-        };
+            selection = selection with { To = StartOf(first.AddDays(days)) };
+        }
+
+        var last = selection.To is { } to ? LocalDayOf(to.UtcTicks - 1) : Latest;
+        return new(first, last) { Selection = selection };
+    }
 
     /// <summary>
-    /// What feeds show: the first date of each offering and activity in the period, by default from now on.
+    /// What feeds show, by default from now on: every date if the selection has a number of days, and otherwise the
+    /// next date of each offering and activity.
     /// </summary>
-    public static AgendaSelection NextOfEach(Selection selection, DateOnly today) =>
+    public static AgendaSelection ForFeed(Selection selection, DateOnly today) =>
         Of(selection, today) with
         {
-            IsFirstOfEach = true,
+            IsFirstOfEach = selection.Days is null,
+            WithResumptions = true,
             IsFromNow = selection.From is null,
-            WithRoughTimes = true,
+            WithRoughTimes = selection.Days is null,
             WithDropped = true,
         };
+
+    private static DateTimeOffset StartOf(DateOnly day)
+    {
+        var midnight = day.ToDateTime(TimeOnly.MinValue);
+        return TimeZoneInfo.ConvertTimeToUtc(midnight, TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo"));
+    }
 
     private static DateOnly LocalDayOf(long ticks)
     {

@@ -27,7 +27,7 @@ public sealed partial record Selection
     public ImmutableArray<string> Regions { get; init; } = [];
 
     /// <summary>
-    /// A place as people type it, within 60 kilometres of its centres. In the agenda: of where it happens.
+    /// A place as people type it, within <see cref="Radius"/> of its centres. In the agenda: of where it happens.
     /// </summary>
     [Id(3)]
     public string? Place { get; init; }
@@ -93,6 +93,14 @@ public sealed partial record Selection
     /// <summary>True if news leaves out the announcements of activities.</summary>
     [Id(21)]
     public bool WithoutActivities { get; init; }
+
+    /// <summary>The length of a period that begins at <see cref="From"/>, or else today. Only the agenda has it.</summary>
+    [Id(22)]
+    public int? Days { get; init; }
+
+    /// <summary>Kilometres around <see cref="Place"/>; null for 60.</summary>
+    [Id(23)]
+    public int? Radius { get; init; }
 
     /// <summary>True if no item is left out.</summary>
     public bool IsAll => All.Equals(this with { Language = null, WithPlaceholder = false });

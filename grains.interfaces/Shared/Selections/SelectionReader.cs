@@ -22,6 +22,12 @@ public sealed class SelectionReader
     /// <summary>The maximum length of any other value.</summary>
     public const int Longest = 200;
 
+    /// <summary>The maximum of <c>days</c>.</summary>
+    public const int MaxDays = 100;
+
+    /// <summary>The maximum of <c>radius</c>, in kilometres.</summary>
+    public const int MaxRadius = 500;
+
     private const int MaxQuotedLength = 40;
 
     private static readonly TimeZoneInfo oslo = TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo");
@@ -58,7 +64,18 @@ public sealed class SelectionReader
             From = ReadPeriodBound("from", daysLater: 0),
             To = ReadPeriodBound("to", daysLater: 1),
             Language = ReadLanguage(),
+            Days = ReadNumber("days", MaxDays),
+            Radius = ReadNumber("radius", MaxRadius),
         };
+        if (Selection is { Days: not null, To: not null })
+        {
+            _errors["days"] = "must not be combined with `to`";
+        }
+
+        if (Selection is { Radius: not null, Place: null })
+        {
+            _errors["radius"] = "needs a `place`";
+        }
     }
 
     /// <summary>The result, without the parts that are wrong.</summary>
@@ -115,6 +132,23 @@ public sealed class SelectionReader
         && ValidateAgainstAllowed(name, [text.ToLowerInvariant()], ["true", "false"]) is [var value]
             ? value == "true"
             : null;
+
+    private int? ReadNumber(string name, int maximum)
+    {
+        if (ReadSingle(name) is not { } text)
+        {
+            return null;
+        }
+
+        var isNumber = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
+        if (isNumber && number >= 1 && number <= maximum)
+        {
+            return number;
+        }
+
+        _errors[name] = $"must be a whole number from 1 to {maximum}";
+        return null;
+    }
 
     private string? ReadSearchWords()
     {

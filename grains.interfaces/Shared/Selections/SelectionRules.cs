@@ -14,7 +14,7 @@ public sealed record SelectionRules(params ImmutableArray<string> Parameters)
     // csharpier-ignore
     /// <summary>The parameters that news and the agenda share, in the order of the documentation.</summary>
     public static ImmutableArray<string> AllParameters { get; } =
-        ["centre", "member", "network", "region", "place", "topic", "tag", "kind", "q", "from", "to", "lang", "county", "forWhom", "placeholder"];
+        ["centre", "member", "network", "region", "place", "radius", "topic", "tag", "kind", "q", "from", "to", "lang", "county", "forWhom", "placeholder"];
 
     /// <summary>Feeds of news. Only materials have a kind.</summary>
     public static SelectionRules News { get; } =
@@ -22,7 +22,7 @@ public sealed record SelectionRules(params ImmutableArray<string> Parameters)
 
     /// <summary>The feeds of the agenda.</summary>
     public static SelectionRules Agenda { get; } =
-        new([.. AllParameters, "join", "online", "anyTime"])
+        new([.. AllParameters, "join", "online", "anyTime", "days"])
         {
             Kinds = [.. NamesOf<OfferingKind>().Union(NamesOf<ActivityKind>())],
         };
@@ -35,6 +35,7 @@ public sealed record SelectionRules(params ImmutableArray<string> Parameters)
             "network",
             "region",
             "place",
+            "radius",
             "topic",
             "kind",
             "q",

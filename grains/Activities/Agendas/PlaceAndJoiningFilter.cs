@@ -11,7 +11,8 @@ internal sealed class PlaceAndJoiningFilter(Selection selection)
     private readonly SelectedArea? _counties = SelectedArea.FromCounties(selection.Counties);
 
     /// <summary>What the selection's place means; null for none, or an unknown one.</summary>
-    public SelectedArea? Area { get; } = selection.Place is { } typed ? SelectedArea.FromText(typed) : null;
+    public SelectedArea? Area { get; } =
+        selection.Place is { } typed ? SelectedArea.FromText(typed, selection.Radius) : null;
 
     public bool IsInSelectedArea(Place? place) => Area is null || Area.Contains(place);
 

@@ -19,6 +19,8 @@ internal sealed class SelectedAgenda(
     IEnumerable<OrganisationId>? inFormerRegions = null
 )
 {
+    private const int MaxDaysUntilResumption = 366;
+
     private static readonly LabelCriterion forRelatives = new(
         LabelCriterion.ForWhom,
         SelectionRules.NameOf(ForWhom.Relatives)
@@ -373,20 +375,34 @@ internal sealed class SelectedAgenda(
     {
         var standIns = activities.Where(it => it.LinkedOffering is not null).ToLookup(it => it.LinkedOffering!.Id);
         Period period = new(selection.From, selection.Until);
-        var occurrences = offerings.Select(it =>
-            Agenda
-                .OccurrencesInPeriod([it], standIns[it.View.Id], sources.DatesReplacedByActivities, period, now)
-                .FirstOrDefault(IsOccurrenceSelected)
+        var dates = offerings.SelectMany(it =>
+            FirstAndResumption(
+                Agenda.OccurrencesInPeriod([it], standIns[it.View.Id], sources.DatesReplacedByActivities, period, now)
+            )
         );
         var days = Agenda
             .OccurrencesInPeriod([], activities, sources.DatesReplacedByActivities, period, now)
-            .Where(IsOccurrenceSelected)
-            .DistinctBy(it => it.Activity!.Id);
-        return occurrences
-            .OfType<Occurrence>()
-            .Concat(days)
-            .DistinctBy(it => it.Id)
-            .OrderBy(it => it.Cursor, Agenda.ByStartThenId);
+            .GroupBy(it => it.Activity!.Id)
+            .SelectMany(FirstAndResumption);
+        return dates.Concat(days).DistinctBy(it => it.Id).OrderBy(it => it.Cursor, Agenda.ByStartThenId);
+    }
+
+    /// <summary>A group in a house that has closed down is cancelled forever, so the search for a resumption ends.</summary>
+    private IEnumerable<Occurrence> FirstAndResumption(IEnumerable<Occurrence> ofOneItem)
+    {
+        var selected = ofOneItem.Where(IsOccurrenceSelected);
+        if (selected.FirstOrDefault() is not { } first)
+        {
+            return [];
+        }
+
+        if (!first.IsCancelled || !selection.WithResumptions)
+        {
+            return [first];
+        }
+
+        var withinReach = selected.TakeWhile(it => it.Day.DayNumber - first.Day.DayNumber <= MaxDaysUntilResumption);
+        return withinReach.Where(it => !it.IsCancelled).Take(1).Prepend(first);
     }
 
     /// <summary>

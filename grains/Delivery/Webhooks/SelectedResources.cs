@@ -36,8 +36,9 @@ internal sealed class SelectedResources(
         var (list, selection) = selected;
         if (list == PublicList.Agenda)
         {
+            // Dates enter a rolling period without any change, so the changes of later ones matter too.
             var upcoming = await agenda.Select(
-                AgendaSelection.NextOfEach(selection, Oslo.DayOf(clock.GetUtcNow())),
+                AgendaSelection.ForFeed(selection with { Days = null }, Oslo.DayOf(clock.GetUtcNow())),
                 cancellation
             );
             return [.. upcoming.SelectedResourceIds()];

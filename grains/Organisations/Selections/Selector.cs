@@ -74,7 +74,7 @@ internal sealed class Selector(ICentreDirectorySource directorySource, IReadMode
     {
         if (selection.Place is { } typed)
         {
-            var area = SelectedArea.FromText(typed);
+            var area = SelectedArea.FromText(typed, selection.Radius);
             yield return CentreCriterionOf(centres.Where(it => area is not null && area.Contains(it.Location)));
         }
 

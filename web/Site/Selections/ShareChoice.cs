@@ -25,6 +25,8 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader ParsedSe
     /// </summary>
     public const string TypedTagsParameter = "tags";
 
+    private const int ShownOfDays = 100;
+
     public static ImmutableArray<PublicList> ShareableLists { get; } =
     [
         PublicList.Of(FeedId.All),
@@ -35,6 +37,9 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader ParsedSe
     ];
 
     public Selection Selection => ParsedSelection.Selection;
+
+    /// <summary>The size of the snippet's pages. It reads them all if the selection has a number of days.</summary>
+    public int PageSize => Selection.Days is null ? Shown : ShownOfDays;
 
     /// <summary>The query string of the page that shows this choice.</summary>
     public string QueryString => string.Join('&', ParsedSelection.Parts.Prepend($"{ListParameter}={ChosenList.Name}"));
@@ -133,7 +138,7 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader ParsedSe
         };
         return $"""
             <div data-feed="{WebUtility.HtmlEncode(
-                at.PublicOrigin + WithoutActivities().FeedPath("rss", $"limit={Shown}")
+                at.PublicOrigin + WithoutActivities().FeedPath("rss", $"limit={PageSize}")
             )}">
               <a href="{WebUtility.HtmlEncode(at.PublicOrigin + page)}">{text}</a>
             </div>

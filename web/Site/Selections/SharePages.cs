@@ -94,9 +94,9 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
 
         if (choice.ChosenList == PublicList.Agenda)
         {
-            var agendaSelection = AgendaSelection.NextOfEach(selection, at.Today);
+            var agendaSelection = AgendaSelection.ForFeed(selection, at.Today);
             return (
-                await AgendaFeedPage.Read(grains, agendaSelection, after: null, ShareChoice.Shown, at, cancellation)
+                await AgendaFeedPage.Read(grains, agendaSelection, after: null, choice.PageSize, at, cancellation)
             ).Items;
         }
 

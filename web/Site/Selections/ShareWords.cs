@@ -31,9 +31,13 @@ internal static class ShareWords
             "Lista byrjar alltid på datoen du valde, også når han er passert. Tøm «Frå og med» for å vise det som kjem.",
             "The list will always start on the date you chose, even after that date has passed. Clear ‘Start date’ to show what is coming up."];
         public string PlaceReach => words[
-            "Sted eller postnummer, eller flere kommuner med komma mellom. Tar med alt innen 60 km.",
-            "Stad eller postnummer, eller fleire kommunar med komma mellom. Tek med alt innan 60 km.",
-            "Enter a place or postcode, or several municipalities separated by commas. Everything within 60 km is included."];
+            "Sted eller postnummer, eller flere kommuner med komma mellom. Tar med alt innen 60 km, hvis du ikke velger en annen avstand.",
+            "Stad eller postnummer, eller fleire kommunar med komma mellom. Tek med alt innan 60 km, om du ikkje vel ein annan avstand.",
+            "Enter a place or postcode, or several municipalities separated by commas. Everything within 60 km is included, unless you choose another distance."];
+        public string NextDateOfEach => words["Neste gang for hvert tilbud", "Neste gong for kvart tilbod", "The next date of each item"];
+        public string EveryDateWithin(int days) => days == 1
+            ? words["Alt som skjer i dag", "Alt som skjer i dag", "Everything today"]
+            : words[$"Alt de neste {days} dagene", $"Alt dei neste {days} dagane", $"Everything in the next {days} days"];
         public string OtherTag => words["Et annet emne", "Eit anna emne", "Other tag"];
         public string MoreToChoose => words["Flere valg", "Fleire val", "More options"];
         public string MakeTheAddress => words["Lag adressen", "Lag adressa", "Create link"];
@@ -146,6 +150,8 @@ internal static class ShareWords
             "network" => words["Nettverk", "Nettverk", "Networks"],
             "region" => words["Regionen til senteret", "Regionen til senteret", "Centre region"],
             "place" => words["I nærheten av", "I nærleiken av", "Near"],
+            "radius" => words["Avstand i kilometer", "Avstand i kilometer", "Distance in kilometres"],
+            "days" => words["Datoer", "Datoar", "Dates"],
             "county" => words["Fylker", "Fylke", "Counties"],
             "forWhom" => words["Tilbud og ressurser for", "Tilbod og ressursar for", "Audience for offerings and materials"],
             "join" => words["Slik blir folk med", "Slik blir folk med", "How to join"],
@@ -166,6 +172,14 @@ internal static class ShareWords
         {
             "from" or "to" => words[
                 "Skriv datoen som 2027-01-31.", "Skriv datoen som 2027-01-31.", "Enter the date in the format 2027-01-31."],
+            "radius" => words[
+                "Skriv et sted, og et helt tall fra 1 til 500.",
+                "Skriv ein stad, og eit heilt tal frå 1 til 500.",
+                "Enter a place, and a whole number from 1 to 500."],
+            "days" => words[
+                "Velg et antall dager eller «Til og med», ikke begge.",
+                "Vel eit tal på dagar eller «Til og med», ikkje begge.",
+                "Choose a number of days or an end date, not both."],
             "q" or "place" => words["Skriv noen få ord.", "Skriv nokre få ord.", "Enter a few keywords."],
             _ => words["Velg på nytt, og høyst 50.", "Vel på nytt, og høgst 50.", "Change your selection. You can choose up to 50."],
         };
