@@ -32,6 +32,15 @@ public interface IDoorQueries : IGrainWithStringKey
     [Alias("of")]
     Task<CentreDoors?> Of(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation);
 
+    /// <summary>A centre's hours on some days, at most 367; empty if it has no hours or takes no visits.</summary>
+    [Alias("days")]
+    Task<ImmutableArray<StatedDay>> Days(
+        OrganisationId centre,
+        DateOnly from,
+        DateOnly until,
+        CancellationToken cancellation
+    );
+
     /// <summary>
     /// The doors from a place, e.g. <c>Elverum</c>, <c>2406</c> or nearly such a name; null if the text is none in
     /// Norway.

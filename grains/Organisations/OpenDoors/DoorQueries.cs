@@ -8,6 +8,8 @@ namespace NetworkBackend.OpenDoors;
 [GrainType("door-queries"), StatelessWorker, Reentrant]
 internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource directorySource) : Grain, IDoorQueries
 {
+    private const int MaxDays = 367;
+
     public async Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation) =>
         (await OpenCentresAt(now, cancellation)).StatusesInDisplayOrder;
 
@@ -48,6 +50,22 @@ internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource d
             }
             : new(door, Days: [], Exceptions: [], FirstVisit: null, Checked: null);
         return doors with { Answering = openCentres.TelephoneOfNearestOpenCentre(centreWithHours) };
+    }
+
+    public async Task<ImmutableArray<StatedDay>> Days(
+        OrganisationId centre,
+        DateOnly from,
+        DateOnly until,
+        CancellationToken cancellation
+    )
+    {
+        var directory = await directorySource.CurrentDirectory(cancellation);
+        if (directory.CentresById.GetValueOrDefault(centre)?.Hours is not { Visits: not Visits.NoVisits } hours)
+        {
+            return [];
+        }
+
+        return [.. new Period(from, until).Days.Take(MaxDays).Select(it => OpeningDays.DayForPublic(hours, it))];
     }
 
     public async Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation) =>

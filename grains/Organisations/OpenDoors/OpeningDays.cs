@@ -80,6 +80,22 @@ internal static class OpeningDays
     public static ImmutableArray<Opening> WalkInHours(CentreHours? hours, DateOnly date) =>
         hours is { Visits: Visits.WalkIn } ? HoursOnDayIfRecentlyChecked(hours, date).Openings : [];
 
+    /// <summary>A centre that wants a call first is never said to be open.</summary>
+    public static StatedDay DayForPublic(CentreHours hours, DateOnly date)
+    {
+        var day = HoursOnDayIfRecentlyChecked(hours, date);
+        if (hours.Visits == Visits.RingFirst && !day.Openings.IsEmpty)
+        {
+            day = day with { Openings = [], IsUncertain = true };
+        }
+
+        return new(day, DiffersFromOtherWeeks(hours.Week, date));
+    }
+
+    /// <summary>True if the site no longer shows the hours, because nobody has checked them for so long.</summary>
+    public static bool HaveHoursLapsed(CentreHours hours, DateOnly today) =>
+        AreHoursDueForCheck(hours, today.AddDays(-DaysToCheck));
+
     /// <summary>The seven days from one on.</summary>
     public static ImmutableArray<DoorDay> HoursForSevenDaysFrom(CentreHours hours, DateOnly from) =>
         [.. Enumerable.Range(0, DaysOfWeek).Select(it => HoursOnDayIfRecentlyChecked(hours, from.AddDays(it)))];

@@ -1,5 +1,6 @@
 using NetworkBackend.Centres;
 using NetworkBackend.Keys;
+using NetworkBackend.Networks;
 using NetworkBackend.Persons;
 using NetworkBackend.Sources;
 using NetworkBackend.Web.Layout;
@@ -27,6 +28,9 @@ public sealed record CentreSetup(
     int FailingSourceCount
 )
 {
+    /// <summary>Whether it keeps its information up; null if it has closed down.</summary>
+    public SignsOfLife? SignsOfLife { get; init; }
+
     /// <summary>All keys of the installation. Sessions are among them, also ended ones.</summary>
     internal static Task<ImmutableArray<KeyView>> LoadAllKeys(
         IGrainFactory grains,
@@ -44,15 +48,15 @@ public sealed record CentreSetup(
         CancellationToken cancellation
     )
     {
-        var keys = await LoadAllKeys(grains, by, cancellation);
-        return [.. await Task.WhenAll(centres.Select(it => LoadForCentre(grains, by, it, keys, cancellation)))];
+        var signs = await grains.SignsOfLifeQueries.OfAllCentres(by, cancellation);
+        return [.. await Task.WhenAll(centres.Select(it => LoadForCentre(grains, by, it, signs, cancellation)))];
     }
 
-    internal static async Task<CentreSetup> LoadForCentre(
+    private static async Task<CentreSetup> LoadForCentre(
         IGrainFactory grains,
         Caller by,
         CentreView centre,
-        ImmutableArray<KeyView> keys,
+        ImmutableArray<SignsOfLife> signsOfAll,
         CancellationToken cancellation
     )
     {
@@ -68,26 +72,22 @@ public sealed record CentreSetup(
         [
             .. staff.Where(it => it.Role == Role.Leader).Select(it => it.Details?.Name).OfType<string>(),
         ];
-        var hasSignedIn = keys.Any(it =>
-            it.Request.Purpose == KeyPurpose.Session && it.Request.Organisation == centre.Id
-        );
+        var signs = signsOfAll.FirstOrDefault(it => it.Centre == centre.Id);
 
         // A centre that takes no visits has said so without any times.
         var hasHours = centre.HasHours || (await grains.Hours(centre.Id).Get(cancellation)).Succeeded;
         (MissingSetupStep Gap, bool IsMissing)[] needs =
         [
             (MissingSetupStep.Leader, leaders.IsEmpty),
-            (MissingSetupStep.FirstSignIn, !leaders.IsEmpty && !hasSignedIn),
+            (MissingSetupStep.FirstSignIn, !leaders.IsEmpty && signs is { HasSignedIn: false }),
             (MissingSetupStep.Telephone, string.IsNullOrEmpty(centre.Profile.Contact?.Telephone)),
             (MissingSetupStep.Address, string.IsNullOrEmpty(centre.Profile.Contact?.Address)),
             (MissingSetupStep.Hours, !hasHours),
         ];
-        return new(
-            centre,
-            leaders,
-            [.. needs.Where(it => it.IsMissing).Select(it => it.Gap)],
-            sources.Count(IsFailing)
-        );
+        return new(centre, leaders, [.. needs.Where(it => it.IsMissing).Select(it => it.Gap)], sources.Count(IsFailing))
+        {
+            SignsOfLife = signs,
+        };
     }
 
     private static bool IsFailing(SourceView source) =>

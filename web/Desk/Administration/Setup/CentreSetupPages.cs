@@ -25,11 +25,8 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
             return DeskResponse.Redirect(OperationPaths.Centres);
         }
 
-        var keys = await CentreSetup.LoadAllKeys(grains, request.By, cancellation);
-        return await renderer.RenderDeskPage<CentreSetupPage>(
-            request.Context,
-            await CentreSetup.LoadForCentre(grains, request.By, centre, keys, cancellation)
-        );
+        var setups = await CentreSetup.LoadForCentres(grains, request.By, [centre], cancellation);
+        return await renderer.RenderDeskPage<CentreSetupPage>(request.Context, setups.Single());
     }
 
     private Task<DeskResponse> CloseCentre(DeskRequest request, CancellationToken cancellation)

@@ -41,6 +41,9 @@ public sealed record NetworkDeskModel(
 
     /// <summary>The membership that a coordinator has chosen to change; null for none.</summary>
     public MembershipView? SelectedMembership { get; init; }
+
+    /// <summary>Whether its centres keep their information up; empty for all but coordinators and operators.</summary>
+    public ImmutableArray<SignsOfLife> SignsOfLife { get; init; } = [];
 }
 
 /// <summary>An organisation's networks, and their memberships.</summary>
@@ -166,6 +169,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             UpcomingActivities = [.. coming],
             Offerings = await LoadPublicOfferings(id, cancellation),
             JointTexts = await JointTextsOf(id, cancellation),
+            SignsOfLife = await grains.SignsOfLifeQueries.OfNetwork(request.By, id, cancellation),
             InviteesWithRecordableAcceptance = await grains.NetworkQueries.Recordable(id, cancellation),
             SelectedMembership = memberships.FirstOrDefault(it => it.Member.Value == request.Query["medlem"]),
         };
