@@ -89,6 +89,7 @@ internal static partial class DeskEndpoints
             )
             {
                 SuccessMessage = words.SuccessMessageFor(request.Query[DeskResponse.DoneParameter].ToString()),
+                ChangedDays = DayRange.Parse(request.Query[DayRange.Parameter]),
                 SubmittedFields = form,
                 LanguageInUrl = language.LanguageInUrl,
                 PageUrl = LanguageCookie.UrlWithoutLanguage(request),

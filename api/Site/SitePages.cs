@@ -70,7 +70,7 @@ internal sealed class SitePages(
         var page = answer.Value;
         return PreparedResponse.Of(Encoding.UTF8.GetBytes(page.Content!), page.MediaType) with
         {
-            WritePolicy = SecurityHeaders.WriteForSite,
+            WritePolicy = page.HasScript ? SecurityHeaders.WriteForSiteWithScript : SecurityHeaders.WriteForSite,
             Expires = page.ValidUntil is { } until && until < ResponseStore.StartOfNextMinute(now) ? until : null,
         };
     }

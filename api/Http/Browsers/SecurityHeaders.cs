@@ -19,6 +19,7 @@ internal static class SecurityHeaders
         "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
     private static readonly StringValues site =
         "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+    private static readonly StringValues siteWithScript = $"{site}; script-src 'self'";
     private static readonly StringValues desk =
         "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src 'self' blob:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
@@ -64,6 +65,10 @@ internal static class SecurityHeaders
     /// Headers for a page of the site: own styles and pictures, no scripts, and forms only to this server.
     /// </summary>
     public static void WriteForSite(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = site;
+
+    /// <summary>The same for a page that runs one of the site's own scripts, which can connect to nothing.</summary>
+    public static void WriteForSiteWithScript(HttpContext http) =>
+        http.Response.Headers.ContentSecurityPolicy = siteWithScript;
 
     /// <summary>
     /// Headers for a page of the desk: never cached or framed, not readable by other sites, and its forms send their

@@ -55,7 +55,7 @@ public class CheckingTheDesksScript
                         },
                         files = Directory
                             .GetFiles(Path.Combine(Repository.Root, "web", "Files", "desk"), "*.js")
-                            .Append(Path.Combine(Repository.Root, "web", "Files", "embed.js")),
+                            .Concat(Directory.GetFiles(Path.Combine(Repository.Root, "web", "Files"), "*.js")),
                     }
                 )
             );

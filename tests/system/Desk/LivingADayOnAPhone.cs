@@ -65,7 +65,7 @@ public class LivingADayOnAPhone(LivingADayOnAPhone.SiteWithClock site) : IClassF
 
         await page.GotoAsync($"{site.Address}{day.Home}");
         await page.GetByLabel("Hvor mange kom?").FillAsync("9");
-        await SiteInABrowser.Follow(Button("Lagre"));
+        await SiteInABrowser.Follow(Button("Lagre").Last);
         await SiteInABrowser.Follow(Link("Årets tall"));
         await Assertions.Expect(page.Locator("#uke")).ToHaveTextAsync("Faste grupper: minst 9 besøk");
         await CheckPage("year");

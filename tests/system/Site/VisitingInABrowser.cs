@@ -206,6 +206,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
             "/sentre/eksempel-mjosa",
             "/tilbud?sted=hamr",
             "/tilbud?uke=2027-W03",
+            "/uke/eksempel-mjosa",
             "/lettlest",
             "/davvisamegiella",
             "/om",

@@ -122,6 +122,12 @@ public sealed record PageInfo(string Title)
     public string? CanonicalPath { get; init; }
 
     /// <summary>
+    /// True for a list that its query narrows. The query is then part of the canonical URL, or a shared link would
+    /// lead to the whole list.
+    /// </summary>
+    public bool IsFilteredByQuery { get; init; }
+
+    /// <summary>
     /// The path of the canonical URL in each language of the interface, if more than the prefix differs.
     /// </summary>
     public Func<SiteWords, string>? CanonicalPathInLanguage { get; init; }
@@ -154,4 +160,7 @@ public sealed record SitePage(string? Content, string? RedirectPath = null)
     /// Until when the page is valid, e.g. because it says what is open now; null if time does not change it.
     /// </summary>
     public DateTimeOffset? ValidUntil { get; init; }
+
+    /// <summary>True if the browser may run the site's own scripts on it.</summary>
+    public bool HasScript { get; init; }
 }

@@ -15,6 +15,7 @@ public static partial class SiteFiles
         ("desk.css", "text/css; charset=utf-8"),
         ("desk.js", "text/javascript; charset=utf-8"),
         ("embed.js", "text/javascript; charset=utf-8"),
+        ("share.js", "text/javascript; charset=utf-8"),
         ("street.svg", "image/svg+xml"),
         ("norway.svg", "image/svg+xml"),
         ("share.jpg", "image/jpeg"),

@@ -159,7 +159,8 @@ internal static class CentreStatusWords
         return $"{words["Noen er der", "Nokon er der", "Staffed"]} {time}";
     }
 
-    private static string DescribeNextOpening(Opening opening, SiteWords words, DateTimeOffset now)
+    /// <summary>Says e.g. "Åpner i morgen kl. 10".</summary>
+    public static string DescribeNextOpening(Opening opening, SiteWords words, DateTimeOffset now)
     {
         var day = $"{words["Åpner", "Opnar", "Opens"]} {NorwegianDates.FormatRelativeDay(NorwegianDates.ToLocal(opening.Opens), words, now)}";
         return IsMidnight(opening.Opens)

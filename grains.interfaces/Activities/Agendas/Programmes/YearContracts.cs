@@ -1,5 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
+using NetworkBackend.VisitCounts;
 
 namespace NetworkBackend.Agendas;
 
@@ -20,6 +21,10 @@ public sealed partial record YearFigures(
     ImmutableArray<ActivityFigures> Activities
 )
 {
+    /// <summary>The visits to the house, which are never added to the others; null for a member organisation.</summary>
+    [Id(0)]
+    public VisitYear? House { get; init; }
+
     /// <summary>The sum of the groups' known visits; null if none was counted.</summary>
     public int? Visits => Groups.Any(it => it.Visits is not null) ? Groups.Sum(it => it.Visits) : null;
 }
@@ -45,6 +50,10 @@ public sealed partial record GroupFigures(
     /// </summary>
     [Id(0)]
     public DateOnly? UnknownBefore { get; init; }
+
+    /// <summary>The months, from 1, whose typed total replaces their dates in both figures.</summary>
+    [Id(1)]
+    public ImmutableArray<int> TotalledMonths { get; init; } = [];
 }
 
 /// <summary>The participants of an activity.</summary>
@@ -56,4 +65,9 @@ public sealed partial record ActivityFigures(
     ActivityView Activity,
     int? Attended,
     ImmutableArray<OrganisationId> OtherOrganisers
-);
+)
+{
+    /// <summary>For a course, the sum of those who came on each day; null for other activities, and if unknown.</summary>
+    [Id(0)]
+    public int? Visits { get; init; }
+}

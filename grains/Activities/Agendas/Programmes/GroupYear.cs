@@ -19,16 +19,19 @@ internal sealed class GroupYear(OfferingView offering, int year, IEnumerable<Act
         .GroupBy(it => it.Day)
         .ToDictionary(it => it.Key, same => same.Max(it => it.People));
 
-    public bool HasVisits => _visitsByDay.Count > 0;
+    /// <summary>The totals that staff have typed, by the first day of their month.</summary>
+    public ImmutableDictionary<DateOnly, int> MonthlyTotals { get; init; } = ImmutableDictionary<DateOnly, int>.Empty;
+
+    public bool HasVisits => _visitsByDay.Count > 0 || !MonthlyTotals.IsEmpty;
 
     /// <summary>Null if the group had no date in the year.</summary>
     /// <param name="recentDays">Its dates of the last four weeks that have begun, and were not cancelled.</param>
     /// <param name="entered">The day on which it was entered.</param>
     public GroupFigures? ToFigures(IEnumerable<DateOnly> recentDays, DateOnly entered, DateOnly today)
     {
-        var knownFrom = _visitsByDay.Keys.Append(entered).Min();
-        var earlier = EarlierDates(today).ToArray();
-        var recent = recentDays.Where(it => it.Year == year).ToArray();
+        var knownFrom = _visitsByDay.Keys.Concat(MonthlyTotals.Keys).Append(entered).Min();
+        var earlier = EarlierDates(today).Where(it => !IsTotalled(it)).ToArray();
+        var recent = recentDays.Where(it => it.Year == year && !IsTotalled(it)).ToArray();
         var mayHaveMetBefore = earlier.Concat(recent).Any(it => it < knownFrom);
         var countedMonths = _visitsByDay.Keys.Select(it => it.Month);
         ImmutableArray<int> unknownMonths =
@@ -44,17 +47,21 @@ internal sealed class GroupYear(OfferingView offering, int year, IEnumerable<Act
             return null;
         }
 
+        var counted = _visitsByDay.Where(it => !IsTotalled(it.Key)).Select(it => it.Value).ToArray();
         return new(
             offering,
-            _visitsByDay.Count,
-            HasVisits ? _visitsByDay.Values.Sum() : null,
+            counted.Length,
+            HasVisits ? counted.Sum() + MonthlyTotals.Values.Sum() : null,
             unknownMonths,
             unknownDays
         )
         {
             UnknownBefore = mayHaveMetBefore ? knownFrom : null,
+            TotalledMonths = [.. MonthlyTotals.Keys.Select(it => it.Month).Order()],
         };
     }
+
+    private bool IsTotalled(DateOnly day) => MonthlyTotals.ContainsKey(new DateOnly(day.Year, day.Month, 1));
 
     /// <summary>The dates by its present times, up to the last four weeks, or until it was paused or ended.</summary>
     private IEnumerable<DateOnly> EarlierDates(DateOnly today)

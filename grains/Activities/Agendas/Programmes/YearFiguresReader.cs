@@ -1,6 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.VisitCounts;
 
 namespace NetworkBackend.Agendas;
 
@@ -31,10 +32,14 @@ internal sealed class YearFiguresReader(
             .Where(it => it.Starts <= now)
             .ToLookup(it => it.Offering!.Id, it => it.Day);
 
+        var visits = await grains.VisitCounts(query.Organisation).Get(by, query.Year, cancellation);
         List<GroupFigures> groups = [];
         foreach (var offering in items.Offerings.Where(it => it.State != OfferingState.Draft))
         {
-            GroupYear group = new(offering, query.Year, byGroup[offering.Id]);
+            GroupYear group = new(offering, query.Year, byGroup[offering.Id])
+            {
+                MonthlyTotals = MonthlyTotalsOf(offering.Id, visits.Value),
+            };
             var entered = await ReadDayEntered(offering, cancellation);
             var existed = group.HasVisits || entered <= year.LastDay;
             var changes = await grains.Offering(offering.Id).ComparePastDates(by, recent.FirstDay, cancellation);
@@ -44,8 +49,13 @@ internal sealed class YearFiguresReader(
             }
         }
 
-        return new([.. groups.OrderByDescending(it => it.Visits)], [.. byGroup[null]]);
+        return new([.. groups.OrderByDescending(it => it.Visits)], [.. byGroup[null]]) { House = visits.Value };
     }
+
+    private static ImmutableDictionary<DateOnly, int> MonthlyTotalsOf(OfferingId group, VisitYear? year) =>
+        (year?.Counts ?? [])
+            .Where(it => it.Tally.Offering == group)
+            .ToImmutableDictionary(it => it.Tally.First, it => it.Visits);
 
     /// <summary>The group to one of whose dates the activity gave seats; null for none.</summary>
     private static OfferingId? OwnGroupOf(ActivityView activity, OwnItems items) =>
@@ -77,11 +87,24 @@ internal sealed class YearFiguresReader(
             var tookPlace = activity.State is not (ActivityState.Cancelled or ActivityState.Postponed) || attended > 0;
             if (tookPlace && hasOrganised)
             {
-                figures.Add(new(activity, attended, [.. organisers.Except([items.Organisation])]));
+                var visits = attended > 0 ? await SumCourseDays(by, activity, cancellation) : null;
+                figures.Add(new(activity, attended, [.. organisers.Except([items.Organisation])]) { Visits = visits });
             }
         }
 
         return figures;
+    }
+
+    private async Task<int?> SumCourseDays(Caller by, ActivityView activity, CancellationToken cancellation)
+    {
+        var visits = 0;
+        foreach (var day in activity.CourseDays.Where(it => it.Starts <= clock.GetUtcNow()))
+        {
+            var view = await grains.Activity(activity.Id).GetDay(by, day.Day, cancellation);
+            visits += view.Value?.Attended ?? 0;
+        }
+
+        return visits > 0 ? visits : null;
     }
 
     /// <summary>Lists have 0 both for a head count of nobody and for no count. Only the activity knows which.</summary>

@@ -76,6 +76,36 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
         return [.. rows];
     }
 
+    /// <summary>The rows of a centre's week that start in it. Asserts that its shared text has the same, in order.</summary>
+    public async Task<string[]> ReadWeek(string address, DateOnly monday)
+    {
+        var page = await ReadPage(address);
+        var rows = page.QuerySelectorAll(".week li");
+        var lines = page.QuerySelector(".sharing textarea")!.TextContent.Split('\n').AsEnumerable();
+        foreach (var row in rows)
+        {
+            var state = row.QuerySelector("b") is { } cancellation
+                ? $"{cancellation.TextContent.ToUpperInvariant()}: "
+                : "";
+            var start =
+                state + $"{row.QuerySelector("time")!.TextContent} {row.QuerySelector("a")!.TextContent}".Trim();
+            var rest = lines.SkipWhile(it => !it.StartsWith(start, StringComparison.Ordinal)).ToArray();
+            Assert.True(rest.Length > 0, $"The shared text of {address} lacks {start}");
+            lines = rest[1..];
+        }
+
+        var begins = NorwegianDates.FormatRfc3339(NorwegianDates.StartOfDay(monday.ToDateTime(default)));
+        return
+        [
+            .. from row in rows
+            let starts = row.QuerySelector("time")!.GetAttribute("datetime")
+            where string.CompareOrdinal(starts, begins) >= 0
+            let said = row.QuerySelector("b")?.TextContent
+                ?? row.QuerySelectorAll("p").LastOrDefault()?.TextContent.Split(". ")[^1]
+            select $"{starts} {row.QuerySelector("a")!.GetAttribute("href")} {StateOf(said)}",
+        ];
+    }
+
     /// <summary>The start and the status that a page gives search engines; null if it gives them no event.</summary>
     public async Task<string?> ReadEvent(string address) =>
         (await ReadPage(address)).QuerySelector("script[type='application/ld+json']") is { } script

@@ -59,6 +59,41 @@ public class AgreeingOnWhatIsOn
         await CompareLists(outputs, network, monday, agenda, coming);
         await CompareCalendars(outputs, network, monday, [.. agenda.Where(it => it.Day >= monday)]);
         await CompareNextDates(outputs, network, coming);
+        foreach (var centre in network.Centres)
+        {
+            await CompareWeek(outputs, centre, monday, [.. agenda.Where(it => it.Centres.Contains(centre))], coming);
+        }
+    }
+
+    /// <summary>The sheet is the page with other styles, and the snippet shows the feed.</summary>
+    private static async Task CompareWeek(
+        AgendaOutputs outputs,
+        string centre,
+        DateOnly monday,
+        Listed[] agenda,
+        Listed[] coming
+    )
+    {
+        var sunday = monday.AddDays(6);
+        var week = agenda.Where(it => it.Day >= monday && it.Day <= sunday).ToArray();
+        var rows = await outputs.ReadWeek($"/uke/{centre}", monday);
+        Same(
+            week.Select(it => $"{NorwegianDates.FormatRfc3339(it.Starts)} {it.Path} {it.State}"),
+            rows,
+            $"the week of {centre}"
+        );
+
+        var inFeed = agenda.Where(it => it.Day <= sunday).IntersectBy(coming.Select(it => it.Id), it => it.Id);
+        Same(
+            inFeed.Select(it => $"tag:recoveryknutepunkt.no,2018:agenda/{it.Id} {it.State}"),
+            await outputs.ReadFeed($"/feeds/activities.rss?centre={centre}&days=7"),
+            $"seven days of {centre}"
+        );
+        Same(
+            week.Select(it => it.Entry(it.Activity ?? it.Offering)),
+            await outputs.ReadCalendar($"/calendars/agenda.ics?centre={centre}&days=7", monday, sunday),
+            $"the calendar of {centre}"
+        );
     }
 
     /// <summary>From what was entered, not from the agenda's own rules.</summary>
@@ -163,7 +198,8 @@ public class AgreeingOnWhatIsOn
     }
 
     /// <summary>
-    /// The feed has the first date of each thing. Search engines get an offering's first date that is on, and an
+    /// The feed has the first date of each thing, and after a cancelled one the next.
+    /// Search engines get an offering's first date that is on, and an
     /// activity's next day.
     /// </summary>
     private static async Task CompareNextDates(AgendaOutputs outputs, RandomNetwork network, Listed[] coming)
@@ -172,8 +208,10 @@ public class AgreeingOnWhatIsOn
         {
             var own = coming.Where(it => it.Centres[0] == centre).ToArray();
             var first = own.Where(it => it.Offering is not null)
-                .DistinctBy(it => it.Offering)
-                .Union(own.Where(it => it.Activity is not null).DistinctBy(it => it.Activity));
+                .GroupBy(it => it.Offering)
+                .Concat(own.Where(it => it.Activity is not null).GroupBy(it => it.Activity))
+                .SelectMany(dates => dates.Take(1).Union(dates.Where(it => it.State != "cancelled").Take(1)))
+                .Distinct();
             var expected = first.Select(it => $"tag:recoveryknutepunkt.no,2018:agenda/{it.Id} {it.State}").ToArray();
 
             // A monthly offering can have its next date after these weeks.

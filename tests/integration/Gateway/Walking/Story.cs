@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Files;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Sources;
@@ -330,6 +331,10 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         );
         await Patch($"/v1/centres/{_owner}/hours", new { holidays = "open" }, $"/v1/centres/{_owner}/hours");
         await Post($"/v1/centres/{_owner}/hours/check");
+        var month = gateway.Services.GetRequiredService<TimeProvider>().GetUtcNow().AddMonths(-1);
+        var visits = new[] { new { period = FormattableString.Invariant($"{month:yyyy-MM}"), visits = 412 } };
+        await Post($"/v1/centres/{_owner}/visits", new { counts = visits });
+        await Get($"/v1/centres/{_owner}/visits?year={month.Year}");
         await Post($"/v1/centres/{_owner}/hours/close", new { date = "2099-11-02", reason = "Vi maler" });
         await Post($"/v1/centres/{_owner}/hours/reopen", new { date = "2099-11-02" });
         foreach (

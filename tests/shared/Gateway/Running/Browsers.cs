@@ -27,10 +27,15 @@ internal static class Browsers
         if (
             !policy.Contains("default-src 'none'", StringComparison.Ordinal)
             || !policy.Contains("frame-ancestors 'none'", StringComparison.Ordinal)
-            || policy.Contains("script-src", StringComparison.Ordinal)
+            || (policy.Contains("script-src", StringComparison.Ordinal) && !IsPageOfWeek(method, reply, policy))
         )
         {
             yield return $"{method}, {reply.Status}: the policy is '{policy}'";
         }
     }
+
+    /// <summary>The only public page with a script. A response without a body cannot show which page it is.</summary>
+    private static bool IsPageOfWeek(string method, Reply reply, string policy) =>
+        policy.EndsWith("; script-src 'self'", StringComparison.Ordinal)
+        && (method == "HEAD" || reply.Status == 304 || reply.Body.AsSpan().IndexOf("/site/share.js"u8) >= 0);
 }

@@ -1,4 +1,6 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.VisitCounts;
 using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Layout;
 
@@ -8,11 +10,29 @@ namespace NetworkBackend.Web.Desk.Agendas;
 /// <param name="Hosted">What others hold in the house today.</param>
 public sealed record TodayModel(TodaysProgramme Programme, ImmutableArray<HostedEntry> Hosted)
 {
+    /// <summary>What the site says about the house now; null for a member organisation.</summary>
+    public Door? Door { get; init; }
+
+    /// <summary>Today's visits to the house; null if unknown.</summary>
+    public int? Visits { get; init; }
+
     internal static async Task<TodayModel> Load(DeskRequest request, CancellationToken cancellation)
     {
         var at = request.Context;
+        var today = at.Site.Today;
         var programme = at.Grains.ProgrammeQueries.Today(request.By, request.Organisation, cancellation);
-        var hosted = at.IsCentre ? await HostedEntry.Load(request, at.Site.Today, at.Site.Today, cancellation) : [];
-        return new(await programme, hosted);
+        if (!at.IsCentre)
+        {
+            return new(await programme, Hosted: []);
+        }
+
+        var hosted = await HostedEntry.Load(request, today, today, cancellation);
+        var doors = await at.Grains.DoorQueries.Some([request.Organisation], at.Site.Now, cancellation);
+        var visits = await at.Grains.VisitCounts(request.Organisation).Get(request.By, today.Year, cancellation);
+        return new(await programme, hosted)
+        {
+            Door = doors.FirstOrDefault(),
+            Visits = visits.Value?.Find(new VisitTally(today)),
+        };
     }
 }

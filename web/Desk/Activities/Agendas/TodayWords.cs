@@ -38,6 +38,12 @@ internal static class TodayWords
             $"Saman med {owner}",
             $"With {owner}"];
 
+        public string PlanWeeklyGroupInstead => words[
+            "Skjer det hver uke? Legg inn en fast gruppe",
+            "Skjer det kvar veke? Legg inn ei fast gruppe",
+            "Does it happen every week? Add a weekly group"];
+        public string CancelTodaysRow => words["Avlys i dag", "Avlys i dag", "Cancel today"];
+        public string DidNotHappen => words["Ble ikke noe av", "Vart ikkje noko av", "Did not happen"];
         public string HowManyCameToRow => words["Hvor mange kom?", "Kor mange kom?", "How many came?"];
 
         public string FigureIsMissing => words["Mangler tall", "Manglar tal", "No figure yet"];

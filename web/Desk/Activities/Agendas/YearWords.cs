@@ -19,9 +19,9 @@ internal static class YearWords
             $"Figures for {year}"];
 
         public string WhatYearIncludes => words[
-            "Besøk i åpningstiden er ikke med. Et kurs står på året da det begynte.",
-            "Besøk i opningstida er ikkje med. Eit kurs står på året då det byrja.",
-            "Drop-in visits during opening hours are not included. A course is listed under the year in which it began."];
+            "Et kurs står på året da det begynte.",
+            "Eit kurs står på året då det byrja.",
+            "A course is listed under the year in which it began."];
 
         public string DownloadFigures => words["Last ned for Excel", "Last ned for Excel", "Download for Excel"];
 
@@ -76,6 +76,22 @@ internal static class YearWords
                 : words[$"{all} aktiviteter", $"{all} aktivitetar", $"{all} activities"];
             return joint == 0 ? count : $"{count}, {joint} {words["felles", "felles", "joint"]}";
         }
+
+        /// <summary>Null if no month has a typed total.</summary>
+        public string? DescribeTotalledMonths(GroupFigures group)
+        {
+            var names = group.TotalledMonths.Select(it => NorwegianDates.MonthName(new DateTime(YearModel.FirstYear, it, 1), words));
+            var months = words.JoinWithAnd([.. names]);
+            return group.TotalledMonths.IsEmpty ? null : words[
+                $"Sum for hele måneden i stedet for ganger: {months}",
+                $"Sum for heile månaden i staden for gonger: {months}",
+                $"Monthly total instead of dates: {months}"];
+        }
+
+        /// <summary>Null unless people were ticked off on the days of a course.</summary>
+        public string? DescribeCourseVisits(ActivityFigures figures) => figures.Visits is { } visits
+            ? words[$"{visits} besøk til sammen", $"{visits} besøk til saman", visits == 1 ? "1 visit in total" : $"{visits} visits in total"]
+            : null;
 
         /// <summary>For example "Ukjent for januar–april og 30. desember"; null if no gap is known.</summary>
         public string? DescribeGaps(GroupFigures group)

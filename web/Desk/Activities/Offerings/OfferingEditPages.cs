@@ -1,5 +1,6 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
+using NetworkBackend.VisitCounts;
 using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
@@ -9,6 +10,7 @@ using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Desk.VisitCounts;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Weekly;
@@ -269,7 +271,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             OfferingDateButtons.GoAhead => OfferingMessages.GoesAhead,
             _ => OfferingMessages.DateCancelled,
         };
-        return RedirectBack(request, message);
+        var redirect = RedirectBack(request, message);
+        return message == OfferingMessages.DateCancelled ? redirect.OfferingToShare(day, day) : redirect;
     }
 
     private async Task<bool> IsHouseClosed(
@@ -311,9 +314,29 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             select new OfferingCountChange(day, typed.Length == 0 ? null : DeskRequest.ParseNumber(typed) ?? -1),
         ];
         var refusal = await StaleWrites.Retry(() => SaveCounts(request, savedOffering.Id, counts, cancellation));
-        return refusal is null
-            ? RedirectToOffering(request, OfferingMessages.AttendanceSaved)
-            : await Show(request.WithError(refusal), cancellation);
+        if (refusal is not null)
+        {
+            return await Show(request.WithError(refusal), cancellation);
+        }
+
+        if (request.ReadLineOrNull(OfferingLinks.DayParameter) is not { } chosen)
+        {
+            return RedirectToOffering(request, OfferingMessages.AttendanceSaved);
+        }
+
+        var saved = counts.IsEmpty ? null : OfferingMessages.AttendanceSaved;
+        return ParseCountableDay(chosen, request) is { } earlier
+            ? DeskResponse.Redirect(request.Context.Links.Offering(savedOffering.Id).CountOn(earlier), saved)
+            : await Show(request.WithError(request.Context.Words.ChooseCountableDate), cancellation);
+    }
+
+    /// <summary>Null unless it is a day of this year or the last that has begun.</summary>
+    private static DateOnly? ParseCountableDay(string? text, DeskRequest request)
+    {
+        var today = request.Context.Site.Today;
+        return HoursForm.ParseDate(text) is { } day && day <= today && new VisitTally(day).IsRecentOn(today)
+            ? day
+            : null;
     }
 
     private async Task<Refusal?> SaveCounts(
@@ -495,7 +518,37 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var held = past.Dates.Where(it => it.Offering!.Id == offering.Id && it.Starts <= now && !it.IsCancelled);
         var changes = await grains.Offering(offering.Id).ComparePastDates(request.By, first, cancellation);
         var counted = offering.Counts.Select(it => it.Day).Where(it => it >= first);
-        return [.. changes.Correct(held.Select(OfferingForm.DayOf)).Union(counted)];
+        var chosen = await ReadChosenDays(request, offering, first, cancellation);
+        return [.. changes.Correct(held.Select(OfferingForm.DayOf)).Union(counted).Union(chosen)];
+    }
+
+    /// <summary>
+    /// The days of a submitted form, or the day that staff have chosen. Before the recent weeks, the other dates of its
+    /// month come with it, so that a paper tally is typed a month at a time.
+    /// </summary>
+    private async Task<IEnumerable<DateOnly>> ReadChosenDays(
+        DeskRequest request,
+        OfferingView offering,
+        DateOnly firstRecentDay,
+        CancellationToken cancellation
+    )
+    {
+        if (ParseCountableDay(request.Query[OfferingLinks.DayParameter], request) is not { } chosen)
+        {
+            var names = request.SubmittedFields.Keys;
+            var named = names.Select(it => ParseCountableDay(it.Split('-', 2)[^1], request)).OfType<DateOnly>();
+            return named.Where(it => names.Contains(OfferingForm.AttendanceFieldName(it)));
+        }
+
+        var startOfMonth = NorwegianDates.StartOfDay(new DateTime(chosen.Year, chosen.Month, 1));
+        var days = DateTime.DaysInMonth(chosen.Year, chosen.Month);
+        var month = await ReadOfferingDates(request, startOfMonth, days, int.MaxValue, cancellation);
+        return month
+            .Dates.Where(it => it.Offering!.Id == offering.Id && !it.IsCancelled)
+            .Select(OfferingForm.DayOf)
+            .Union(offering.Counts.Select(it => it.Day))
+            .Where(it => it.Year == chosen.Year && it.Month == chosen.Month && it < firstRecentDay)
+            .Append(chosen);
     }
 
     /// <summary>The dates of the centre's published offerings.</summary>

@@ -3,6 +3,7 @@ using NetworkBackend.Web.Desk.Agendas;
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Desk.VisitCounts;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Tasks;
@@ -27,6 +28,24 @@ internal static class TaskHelp
                     $"Sender nettstedet e-post, kan du velge å få vite om nye saker under **{words.Me}**.",
                     $"Sender nettstaden e-post, kan du velje å få vite om nye saker under **{words.Me}**.",
                     $"If e-mail is set up on this site, you can enable notifications for new tasks under **{words.Me}**."]),
+            new(words["Dele uka, eller henge den opp", "Dele veka, eller henge henne opp", "Share or print the week"],
+                words[
+                    $"Trykk **Uka** på **{words.TodayLabel}**. Der står bare det som er offentlig.",
+                    $"Trykk **Veka** på **{words.TodayLabel}**. Der står berre det som er offentleg.",
+                    $"Choose **This week** on **{words.TodayLabel}**. It shows only what is public."],
+                words[
+                    "**Del** gir deg teksten til Facebook eller en melding. **Skriv ut** gir et ark til veggen.",
+                    "**Del** gir deg teksten til Facebook eller ei melding. **Skriv ut** gir eit ark til veggen.",
+                    "**Share** gives you the text for Facebook or a message. **Print** gives you a sheet for the wall."]),
+            new(words["Telle besøk i huset", "Telje besøk i huset", "Count visits to the centre"],
+                words[
+                    $"Skriv ett tall om dagen ved **{words.HowManyVisited}**",
+                    $"Skriv eitt tal om dagen ved **{words.HowManyVisited}**",
+                    $"Enter one figure a day beside **{words.HowManyVisited}**"],
+                words[
+                    $"Trykk på en måned i **{words.YearsFigures}** for å rette en dag, eller skrive summen fra papir.",
+                    $"Trykk på ein månad i **{words.YearsFigures}** for å rette ein dag, eller skrive summen frå papir.",
+                    $"Open a month in **{words.YearsFigures}** to correct a day, or to enter a total from paper."]),
             new(words["Finne igjen det du skrev", "Finne att det du skreiv", "Recover unsaved work"],
                 words[
                     "Det du skriver, blir tatt vare på mens du skriver. Åpne siden igjen, så står det der, også på en annen telefon.",

@@ -11,6 +11,7 @@ using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Agendas;
 using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Updates;
@@ -244,7 +245,23 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var isReachable =
             contact?.Telephone is not null && (contact.Address is not null || hours is { Visits: not Visits.WalkIn });
         ImmutableArray<(string, string)> tasks = isReachable ? [] : [(at.Words.GiveContact, at.Links.CentreProfile)];
-        return hours is null ? tasks.Add((at.Words.GiveHours, at.Links.Hours)) : tasks;
+        tasks = hours is null ? tasks.Add((at.Words.GiveHours, at.Links.Hours)) : tasks;
+        return await HasProgramme(at, cancellation)
+            ? tasks
+            : tasks.Add((at.Words.GiveProgramme, at.Links.ImportOfferings));
+    }
+
+    private async Task<bool> HasProgramme(DeskContext at, CancellationToken cancellation)
+    {
+        var offerings = await grains.OfferingQueries.List(at.By, at.Organisation, null, 1, cancellation);
+        if (!offerings.IsEmpty)
+        {
+            return true;
+        }
+
+        ActivityFilter own = new(at.Organisation, Network: null, Kind: null, State: null, From: null, To: null);
+        var activities = await grains.ActivityQueries.List(at.By, own, null, 1, cancellation);
+        return !activities.IsEmpty;
     }
 
     private async Task<ImmutableDictionary<ActivityId, ActivityView>> LoadChangedActivities(

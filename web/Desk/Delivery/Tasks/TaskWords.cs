@@ -11,6 +11,7 @@ internal static class TaskWords
             "Kom i gang, så folk finner dere", "Kom i gang, så folk finn dykk", "Help people find you"];
         public string GiveContact => words[
             "Skriv telefonnummer og adresse", "Skriv telefonnummer og adresse", "Add your phone number and address"];
+        public string GiveProgramme => words["Legg inn ukeprogrammet", "Legg inn vekeprogrammet", "Add your weekly programme"];
         public string GiveHours => words["Skriv når dere har åpent", "Skriv når de har ope", "Add your opening hours"];
         public string Waiting => words["Venter på deg", "Ventar på deg", "Tasks"];
         public string NothingWaits => words[

@@ -17,6 +17,11 @@ internal static class AccountWords
             "Med fingeravtrykk, ansikt eller skjermlås:",
             "Med fingeravtrykk, ansikt eller skjermlås:",
             "Use your fingerprint, face or screen lock:"];
+        public string PasskeyNextTime => words[
+            "Neste gang kan du slippe e-posten. Når du har åpnet lenken, kan du lage en passnøkkel.",
+            "Neste gong kan du sleppe e-posten. Når du har opna lenka, kan du lage ein passnøkkel.",
+            "You can skip the e-mail next time. Once you have opened the link, you can create a passkey."];
+        public string SkipLinkNextTime => words["Slipp lenken neste gang.", "Slepp lenka neste gong.", "Skip the link next time."];
         public string NotNow => words["Ikke nå", "Ikkje no", "Not now"];
         public string SignInSetUpDeadlineText(string time) => words[
             $"Velg innen {time} hvordan du vil logge inn neste gang",

@@ -51,7 +51,10 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
             { Query.Planned: not null } => OpenDoorsMessages.HoursSaved,
             _ => ClosingMessages.ChoicesSaved,
         };
-        return await RedirectToCalls(request, outcome.Value!, returnPath, message, cancellation);
+        var redirect = await RedirectToCalls(request, outcome.Value!, returnPath, message, cancellation);
+        return outcome.Value!.IsFinished
+            ? redirect.OfferingToShare(question.Query.From, question.Query.Until)
+            : redirect;
     }
 
     /// <summary>Returns why the question must be shown again; null if it is answered.</summary>

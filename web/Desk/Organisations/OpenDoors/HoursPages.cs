@@ -132,10 +132,12 @@ internal sealed class HoursPages(
         }
 
         var guests = await HostedEntry.Load(request, exception.Date, exception.Last, cancellation);
-        return DeskResponse.Redirect(
-            guests.IsEmpty ? links.Hours.Path : links.Closing(exception.Date, exception.Last),
-            OpenDoorsMessages.Closed
-        );
+        return DeskResponse
+            .Redirect(
+                guests.IsEmpty ? links.Hours.Path : links.Closing(exception.Date, exception.Last),
+                OpenDoorsMessages.Closed
+            )
+            .OfferingToShare(exception.Date, exception.Last);
     }
 
     /// <summary>An exception that a colleague has removed meanwhile stays away.</summary>

@@ -74,9 +74,9 @@ internal static class ProgramWords
             "Kan publisere og avlyse aktivitetar, og seie ja til å arrangere med andre. Kan òg lese utkast, og publisere og slette saker.",
             "Can publish and cancel activities, and agree to co-organise. Can also read drafts, and publish and erase updates."];
         public string RightsToOfferings => words[
-            "Kan publisere og avslutte tilbud, og avlyse enkelte dager.",
-            "Kan publisere og avslutte tilbod, og avlyse enkelte dagar.",
-            "Can publish and end offerings, and cancel single dates."];
+            "Kan publisere og avslutte tilbud, avlyse enkelte dager, og føre og lese besøkstall.",
+            "Kan publisere og avslutte tilbod, avlyse enkelte dagar, og føre og lese besøkstal.",
+            "Can publish and end offerings, cancel single dates, and enter and read numbers of visits."];
         public string RightsToHours => words[
             "Kan endre åpningstidene, og stenge senteret enkelte dager.",
             "Kan endre opningstidene, og stengje senteret enkelte dagar.",

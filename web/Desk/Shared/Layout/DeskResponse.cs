@@ -5,6 +5,7 @@ using NetworkBackend.Keys;
 using NetworkBackend.Web.Desk.Responses;
 using NetworkBackend.Web.Desk.SignIn;
 using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Layout;
 
@@ -102,17 +103,24 @@ public sealed record DeskResponse
     internal static DeskResponse Redirect(string address, DeskMessage? message = null) =>
         new()
         {
-            RedirectTo = message is null ? address : WithMessage(address, message),
+            RedirectTo = message is null ? address : WithParameter(address, DoneParameter, message.Key),
             ClearsUnsavedText = message is not null,
         };
 
     /// <summary>The query parameter with the key of the success message.</summary>
     public const string DoneParameter = "gjort";
 
-    private static string WithMessage(string address, DeskMessage message)
+    /// <summary>The same redirect, whose success message offers to share what has changed on some days.</summary>
+    internal DeskResponse OfferingToShare(DateOnly first, DateOnly last) =>
+        this with
+        {
+            RedirectTo = WithParameter(RedirectTo!, DayRange.Parameter, new DayRange(first, last).Format()),
+        };
+
+    private static string WithParameter(string address, string name, string value)
     {
         var pathAndQuery = address.Split('#')[0];
         var separator = pathAndQuery.Contains('?', StringComparison.Ordinal) ? '&' : '?';
-        return address.Insert(pathAndQuery.Length, $"{separator}{DoneParameter}={message.Key}");
+        return address.Insert(pathAndQuery.Length, $"{separator}{name}={value}");
     }
 }

@@ -92,7 +92,7 @@ public sealed class CallingOnTheDay(FailingCommands gateway) : IAsyncLifetime
 
     private async Task CancelToday()
     {
-        await _day.FollowFromFirstPage("Avlys");
+        await _day.FollowFromFirstPage("Avlys i dag");
         await Staff.Press("Avlys og gi beskjed");
     }
 

@@ -299,7 +299,7 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
     public async Task a_restored_evening_has_its_own_words_unless_earlier_texts_were_erased(bool erases)
     {
         var course = await _day.AddActivity("Kurs", 18, [0, 7, 14]);
-        await _day.FollowFromFirstPage("Avlys");
+        await _day.FollowFromFirstPage("Avlys i dag");
         await Staff.Press("Avlys");
         if (erases)
         {
@@ -392,7 +392,7 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
     public async Task the_sites_lists_show_a_cancelled_evening_as_cancelled(int firstDay, int lastDay)
     {
         await _day.AddActivity("Kurs", 18, [firstDay, lastDay]);
-        await _day.FollowFromFirstPage("Avlys");
+        await _day.FollowFromFirstPage("Avlys i dag");
 
         await Staff.Press("Avlys");
 
@@ -449,6 +449,7 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
         await Staff.Press(CloseAndNotify, ("grunn", "Vannlekkasje"));
 
         Assert.Equal("Si at det utgår i dag", CallsHeading);
+        Staff.Page.QuerySelector(".sharing")!.Remove();
         Assert.Equal(2, Staff.Text.Split("Vannlekkasje").Length);
         var mail = await gateway.WaitForMail(mailbox, 2);
         var link = Assert.Single(Staff.Page.QuerySelectorAll("#ring a[href^='sms:']")).GetAttribute("href")!;
@@ -480,7 +481,7 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
 
     private async Task CancelToday()
     {
-        await _day.FollowFromFirstPage("Avlys");
+        await _day.FollowFromFirstPage("Avlys i dag");
         await Staff.Press("Avlys og gi beskjed");
     }
 

@@ -61,7 +61,7 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
 
         await Staff.Follow("Årets tall");
 
-        var gaps = Staff.Page.QuerySelector(".figures small")!.TextContent;
+        var gaps = Staff.Page.QuerySelector("[aria-labelledby=uke] small")!.TextContent;
         Assert.Matches($@"^Ukjent for tiden før {_day.Today.Day}\. \w+$", gaps);
     }
 
@@ -298,17 +298,17 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
         await Staff.Follow("Årets tall");
 
         var rows = Staff
-            .Page.QuerySelectorAll(".figures tr:has(a)")
+            .Page.QuerySelectorAll(".figures:not([aria-labelledby=huset]) tr:has(a)")
             .Select(it => $"{it.QuerySelector("a")!.TextContent}: {it.LastElementChild!.TextContent}");
         Assert.Equal(["Matgruppe: 3", "Tom kino: 0", "Ukjent tur: Ukjent", "Felleskveld: 2"], rows);
         Staff.Shows("Faste grupper: minst 3 besøk");
-        var gaps = Staff.Page.QuerySelector(".figures small")!.TextContent;
+        var gaps = Staff.Page.QuerySelector("[aria-labelledby=uke] small")!.TextContent;
         Assert.Contains($" {_day.Today.AddDays(7).Day}. ", gaps, StringComparison.Ordinal);
 
         await Staff.Follow("Last ned for Excel");
         var sheet = Staff.Page.Body!.TextContent;
-        Assert.Contains($"\"Matgruppe\";1;3;\"\";\"{gaps}\"", sheet, StringComparison.Ordinal);
-        Assert.Contains("\"Ukjent tur\";\"\";\"\";\"Ukjent\"", sheet, StringComparison.Ordinal);
+        Assert.Contains($"\"Matgruppe\";1;\"\";3;\"\";\"{gaps}\"", sheet, StringComparison.Ordinal);
+        Assert.Contains("\"Ukjent tur\";\"\";\"\";\"\";\"Ukjent\"", sheet, StringComparison.Ordinal);
         Assert.Contains("ikke lagt sammen", sheet, StringComparison.Ordinal);
     }
 

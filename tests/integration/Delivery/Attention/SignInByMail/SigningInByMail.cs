@@ -20,11 +20,15 @@ public class SigningInByMail(AgeingSessions gateway)
         gateway.Clock.Now += TimeSpan.FromDays(2);
 
         await kari.Phone.Open($"{kari.Home}/innsyn");
+        kari.Phone.Shows("kan du lage en passnøkkel");
+        Assert.Null(kari.Phone.Page.QuerySelector("form[data-passkey=create]"));
         await kari.Phone.Press("Send meg en lenke");
         var link = await kari.Inbox.WaitForNextLink();
         await StaffMember.Use(kari.Computer, link);
 
         Assert.Equal((200, $"{kari.Home}/innsyn?gjort=innlogget"), (kari.Computer.Status, kari.Computer.Address));
+        var returnPath = kari.Computer.Page.QuerySelector("form[data-passkey=create] [name=til]");
+        Assert.Equal($"{kari.Home}/innsyn", returnPath?.GetAttribute("value"));
         await kari.Phone.Open(link);
         kari.Phone.Shows("Bruk den nyeste e-posten");
     }

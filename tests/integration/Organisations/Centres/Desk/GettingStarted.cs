@@ -23,6 +23,23 @@ public class GettingStarted(RunningGateway gateway)
         Assert.NotNull(leader.Page.QuerySelector("details:not([open]) [name=fra-0]"));
         await leader.Follow("I dag");
 
+        leader.ShowsNo("Skriv når dere har åpent");
+        await leader.Follow("Legg inn ukeprogrammet");
+        Assert.EndsWith("/tilbud/liste", leader.Path, StringComparison.Ordinal);
+        await leader.Follow("I dag");
+        await leader.Follow("Planlegg noe");
+        await leader.Follow("Skjer det hver uke? Legg inn en fast gruppe");
+        Assert.EndsWith("/tilbud/ny", leader.Path, StringComparison.Ordinal);
+        var group = new
+        {
+            owner = centre,
+            kind = "drop-in",
+            access = "walk-in",
+            texts = ExampleItems.InBokmal("Kafé", "Kaffe."),
+        };
+        await gateway.Operator.Post("/v1/offerings", group).IsStatus(201);
+        await leader.Follow("I dag");
+
         leader.ShowsNo("Kom i gang");
         await leader.Follow("Meg");
         Assert.Matches("(?s)etter 12 timer.*bare den som drifter", leader.Text);

@@ -6,6 +6,7 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Editing;
 
@@ -45,7 +46,11 @@ internal static class ActivitySaveFeedback
 
         var activity = request.Context.Links.Activity(savedActivity.Id);
         var page = showsList ? activity.AttendanceList : activity.Path;
-        return DeskResponse.Redirect($"{page}{query}", SuccessMessageFor(request, savedActivity));
+        var message = SuccessMessageFor(request, savedActivity);
+        var redirect = DeskResponse.Redirect($"{page}{query}", message);
+        return FindCancelledDays(request, savedActivity, message) is { } days
+            ? redirect.OfferingToShare(days.First, days.Last)
+            : redirect;
     }
 
     public static QueryString QueryWithCounts(AffectedPeople affected) =>
@@ -75,6 +80,28 @@ internal static class ActivitySaveFeedback
         };
 
         int Number(string name) => int.TryParse(request.Query[name], out var number) ? number : 0;
+    }
+
+    /// <summary>The coming days that the form has cancelled; null for none.</summary>
+    private static DayRange? FindCancelledDays(DeskRequest request, ActivityView activity, DeskMessage message)
+    {
+        if (message == ActivityMessages.DayCancelled)
+        {
+            return DayRange.Parse(request.ReadLine(ScheduleFields.Cancelled));
+        }
+
+        var isOff = message == ActivityMessages.Cancelled || message == ActivityMessages.Postponed;
+        if (!isOff || activity is not { IsUnlisted: false, Starts: { } starts })
+        {
+            return null;
+        }
+
+        var coming = activity
+            .CourseDays.Select(it => it.Day)
+            .DefaultIfEmpty(DateOnly.FromDateTime(NorwegianDates.ToLocal(starts)))
+            .Where(it => it >= request.Context.Site.Today)
+            .ToArray();
+        return coming.Length == 0 ? null : new(coming[0], coming[^1]);
     }
 
     private static DeskMessage SuccessMessageFor(DeskRequest request, ActivityView savedActivity)

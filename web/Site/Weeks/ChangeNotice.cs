@@ -1,0 +1,71 @@
+using NetworkBackend.Agendas;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Offerings;
+using NetworkBackend.Web.OpenDoors;
+
+namespace NetworkBackend.Web.Weeks;
+
+/// <summary>What is cancelled or closed at a centre on some days. Every line names its date.</summary>
+/// <param name="Title">For example "Avlyst onsdag 13. januar hos Solsiden".</param>
+/// <param name="Path">The address of these days, which no other preview shares.</param>
+public sealed record ChangeNotice(string Title, ImmutableArray<string> Lines, string Path)
+{
+    /// <summary>Null if nothing public has changed on the days.</summary>
+    internal static ChangeNotice? Of(PublicDays days, SiteContext at)
+    {
+        var words = at.Words;
+        var special = days.Hours.Where(it => it.IsSpecial).ToArray();
+        var closed = special.Where(it => it.IsClosed).Select(it => it.Hours.Date).ToHashSet();
+        ImmutableArray<string> lines =
+        [
+            .. words.DescribeExceptionDays([.. special.Select(it => it.Hours)], at.Today),
+            .. days.Rows.Select(it => DescribeRow(it, closed.Contains(it.Day), days.Range, at)).OfType<string>(),
+        ];
+        if (lines.IsEmpty)
+        {
+            return null;
+        }
+
+        var (first, last) = days.Range;
+        var label = days.Rows switch
+        {
+            _ when days.Range.EachDay().All(closed.Contains) => words.Closed,
+
+            // With other rows, this word would read as if the whole day were cancelled.
+            [{ Cancellation: { } cancellation }] when special.Length == 0 => cancellation,
+            _ => words.ChangesLabel,
+        };
+        var dates = first == last ? NameDay(first, at) : NorwegianDates.FormatDateRange(first, last, words, at.Today);
+        return new(
+            $"{label} {dates} {words.AtCentre} {at.NameOf(days.Centre)}",
+            lines,
+            at.Links.ChangesOf(days.Centre, days.Range)
+        );
+    }
+
+    internal string ToPlainText(SiteContext at) =>
+        string.Join('\n', [Title, .. Lines, $"{at.Words.SeeChanges}: {at.PublicOrigin}{Path}"]);
+
+    /// <summary>Null for a date as usual, and for one of the many that a long closing cancels.</summary>
+    private static string? DescribeRow(WeekRow row, bool isHouseClosed, DayRange range, SiteContext at)
+    {
+        var occurrence = row.Occurrence;
+        var isCancelledByClosing = occurrence is { IsCancelled: true, Cause: OccurrenceCause.CentreClosed };
+        if (isCancelledByClosing && range.First != range.Last)
+        {
+            return null;
+        }
+
+        var day = NorwegianDates.Capitalise(NameDay(row.Day, at));
+        var text = (isCancelledByClosing ? row with { Remark = null } : row).ToPlainText(at);
+        if (occurrence.State != OccurrenceState.On)
+        {
+            return $"{day}, {text}";
+        }
+
+        return isHouseClosed ? $"{day}, {at.Words.GoesAheadLabel.ToLowerInvariant()}: {text}" : null;
+    }
+
+    private static string NameDay(DateOnly day, SiteContext at) =>
+        $"{at.Words.NameOfWeekday(day.DayOfWeek)} {NorwegianDates.FormatDateRange(day, day, at.Words, at.Today)}";
+}
