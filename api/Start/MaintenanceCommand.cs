@@ -157,7 +157,7 @@ internal static class MaintenanceCommand
             { PlannedMove: true } => RestorePurpose.PlannedMove,
             { RealServer: true } => RestorePurpose.RealServer,
             { Rehearsal: true } => RestorePurpose.Rehearsal,
-            _ => RestorePurpose.Unchanged,
+            _ => RestorePurpose.Unstated,
         };
         RestoreRequest request = new(backup, purpose) { IsKeyLost = options.ReplaceJournalKey };
         await BackupCommands.Restore(options.Silo, request, Console.WriteLine);

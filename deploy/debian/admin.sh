@@ -9,6 +9,9 @@ manual=/opt/network-backend/docs/operate
 # shellcheck source=deploy/debian/encryption.sh
 . /usr/lib/network-backend/encryption.sh
 
+# The copies that the present keys.secret does not open, as the job last listed them.
+needing_earlier=/var/cache/network-backend-copy/earlier-secret
+
 # Where the service can read a backup that an earlier restore has set aside.
 staged=$data/.set-aside
 
@@ -114,7 +117,8 @@ decrypt() {
 
 # A copy that nobody can open is worse than a plain one, so the secret must come from outside this machine.
 set_up_copy() {
-  local secret='' key earlier_key needing_earlier=/var/cache/network-backend-copy/earlier-secret
+  local secret='' key earlier_key
+  ! is_rehearsal || fail "This is a rehearsal, which is never copied. To make it the real server, see $manual/backup.md#restore-the-copy"
   [ -n "$(setting NETWORK_COPY_TO)" ] || fail "First set NETWORK_COPY_TO in $settings. See $manual/backup.md#copies-on-another-machine"
   wait_until_ready
   echo "The copy is encrypted, and only keys.secret opens it. Save $secret_file away from this machine, if you have not."
@@ -143,6 +147,10 @@ start_as_restored() (
   mkdir -p "${drop_in%/*}"
   printf '[Service]\nEnvironment=NETWORK_RESTORED=true\n' >"$drop_in"
   systemctl daemon-reload
+
+  # A snapshot may have brought back a secret that the operator has since replaced, and no longer has.
+  [ ! -s "$needing_earlier" ] || rm -f "$saved_key_file"
+  systemctl stop --quiet network-backend-copy.service
   systemctl restart network-backend
   wait_until_ready
   echo "The server has started as restored. Make a new backup: systemctl start network-backend-backup"
@@ -208,18 +216,17 @@ is_real_server() {
   [[ $(as_service --count-centres 2>/dev/null) =~ ^[1-9] ]]
 }
 
-# Adds to $options what the installation stays, or fails if it is empty and nothing says what it becomes: decide_purpose BACKUP
+# Adds --real-server to $options on the real server, and fails if another installation is not told what it becomes:
+# decide_purpose BACKUP
 decide_purpose() {
   if [[ ${options[*]} = *--rehearsal* ]]; then
     ! is_real_server || fail "This is the real server, and a rehearsal would replace its data. See $manual/backup.md#look-into-a-backup"
   elif [[ ${options[*]} = *--real-server* || ${options[*]} = *--planned-move* ]]; then
     return 0
-  elif is_rehearsal; then
-    options+=(--rehearsal)
   elif is_real_server; then
     options+=(--real-server)
   else
-    fail "This installation is empty, so say what it becomes. Nothing was changed.
+    fail "This installation is empty or a rehearsal, so say what it becomes. Nothing was changed.
 The real server, which sends e-mail and webhooks. The old one must stay off:
     network-backend-admin --restore-from $1 --real-server
 A rehearsal, which stays offline:

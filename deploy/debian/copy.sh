@@ -40,12 +40,16 @@ transfer() {
 # rsync's daemon would let anybody on the way read erased.log and plain backups. A folder here is no copy.
 is_ssh_target() { [[ $target =~ ^[^-/:][^/]*:[^:] ]] && [[ $target != rsync://* ]] && ! [[ $target =~ ^[^[/]*:: ]]; }
 
-# Prints the name of this server's subfolder, or nothing before its first anchor. Settings and backups travel to other
-# machines, so the name depends on the machine, and on the anchor of the last restore.
+# Prints the anchor of the last restore, or else the first; nothing before that is written.
+first_anchor_of_chain() {
+  [ ! -s "$data/anchors.log" ] || awk 'NR == 1 || $4 == "restored" { last = $0 } END { print last }' "$data/anchors.log"
+}
+
+# Prints the name of this server's subfolder, or nothing without $anchor. Settings and backups travel to other machines,
+# so the name depends on the machine too.
 own_subfolder() {
-  local anchor began digest
-  [ -s "$data/anchors.log" ] || return 0
-  anchor=$(awk 'NR == 1 || $4 == "restored" { last = $0 } END { print last }' "$data/anchors.log")
+  local began digest
+  [ -n "$anchor" ] || return 0
   began=$(cut -d ' ' -f 3 <<<"$anchor")
   digest=$(cat /etc/machine-id - <<<"$anchor" | sha256sum)
   echo "$(date -d "$began" +%FT%H-%M-%S)-$(uname -n | tr -cd 'A-Za-z0-9.-')-${digest:0:8}"
@@ -99,7 +103,7 @@ prefix_lines() { awk -v prefix="$1" '{ print prefix " " $0 }' "$2"; }
 
 # Prints what the server needs for its plan.
 report() {
-  printf '%s\n' "target $target" "subfolder $subfolder" "key $key" "$listing" "$erasures"
+  printf '%s\n' "target $target" "subfolder $subfolder" "anchor $anchor" "key $key" "$listing" "$erasures"
   [ ! -f "$saved_key_file" ] || prefix_lines saved-key "$saved_key_file"
 }
 
@@ -121,10 +125,10 @@ make_plan() {
     problem="$secret_file cannot be read, so nothing was copied."
   elif output=$(report | as_service --plan-copy "$backups"); then
     plan=$output is_planned=true
-    sed -E '/^(erased|signature|send|encrypt|delete|kept|earlier-secret|intact) |^$/d' <<<"$plan"
+    sed -E '/^(erased|signature|refuse|send|encrypt|delete|kept|earlier-secret|intact) |^$/d' <<<"$plan"
     orders kept >"$other_backups"
     orders earlier-secret >"$CACHE_DIRECTORY/earlier-secret"
-    [ -n "$(orders signature)" ] || problem="Nothing is copied until you have run: network-backend-admin --set-up-copy"
+    problem=$(orders refuse)
   else
     problem="The server could not compare this machine with $target, so nothing was copied. $output"
   fi
@@ -167,11 +171,20 @@ send_encrypted() {
   send_files "$encrypted" <<<"$name"
 }
 
+# Keeps the plan's order, and sends neighbouring plain files over one connection.
 send_backups() {
-  local file files
-  send_files "$backups" < <(orders send)
-  mapfile -t files < <(orders encrypt)
-  for file in "${files[@]}"; do send_encrypted "$file"; done
+  local step steps plain=''
+  mapfile -t steps < <(grep -E '^(send|encrypt) ' <<<"$plan")
+  for step in "${steps[@]}"; do
+    if [[ $step = send* ]]; then
+      plain+=${step#send }$'\n'
+    else
+      [ -z "$plain" ] || send_files "$backups" <<<"$plain"
+      plain=''
+      send_encrypted "${step#encrypt }"
+    fi
+  done
+  [ -z "$plain" ] || send_files "$backups" <<<"$plain"
   rm -rf "$encrypted"
 }
 
@@ -198,6 +211,7 @@ copy() {
 }
 
 problem='' is_planned=false
+anchor=$(first_anchor_of_chain)
 subfolder=$(own_subfolder)
 rm -rf "$fetched"
 mkdir -p "$empty" "$outgoing"

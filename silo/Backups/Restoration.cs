@@ -87,8 +87,7 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
     /// <exception cref="StartRefusedException">It is unclear, or a rehearsal's data would become real.</exception>
     private bool DecideIfRehearsal(RestoreRequest request, string backup)
     {
-        var isUnchanged = request.Purpose == RestorePurpose.Unchanged;
-        if (request.Purpose == RestorePurpose.Rehearsal || (isUnchanged && Rehearsal.IsMarked(options.DataFolder)))
+        if (request.Purpose == RestorePurpose.Rehearsal)
         {
             return true;
         }
@@ -101,11 +100,12 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
         }
 
         // A server's anchors stay in its folder when its database is replaced.
-        if (isUnchanged && LogHistory.Read(options.DataFolder).FirstAnchor is null)
+        var isEmpty = LogHistory.Read(options.DataFolder).FirstAnchor is null;
+        if (request.Purpose == RestorePurpose.Unstated && (isEmpty || Rehearsal.IsMarked(options.DataFolder)))
         {
             throw new StartRefusedException(
                 $"""
-                This installation is empty, so say what it becomes. Nothing was changed. Repeat the command with one of these:
+                This installation is empty or a rehearsal, so say what it becomes. Nothing was changed. Use one of these:
                   --restore-from {request.Backup} --real-server   sends e-mail and webhooks, so the old server must stay off
                   --restore-from {request.Backup} --rehearsal     stays offline
                 """

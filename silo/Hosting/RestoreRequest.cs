@@ -3,8 +3,8 @@ namespace NetworkBackend.Silo.Hosting;
 /// <summary>What the restored installation is.</summary>
 public enum RestorePurpose
 {
-    /// <summary>The same as the installation that it replaces. An empty data folder has none, and is refused.</summary>
-    Unchanged,
+    /// <summary>The real server, if it replaces that server's data. Otherwise the restore is refused.</summary>
+    Unstated,
 
     /// <summary>The server that people use.</summary>
     RealServer,

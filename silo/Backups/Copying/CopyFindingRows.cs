@@ -1,17 +1,8 @@
 using System.Text.Json;
-using NetworkBackend.Monitoring;
 using NetworkBackend.Shared.Installations;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Backups.Copying;
-
-/// <summary>The troubles that only a machine's copy job sees.</summary>
-internal static class CopyFindings
-{
-    public static CopyFindingRows<GoneBackFacts> GoneBack { get; } = new("gone-back ");
-
-    public static CopyFindingRows<UnconfirmedSecretFacts> UnconfirmedSecret { get; } = new("unconfirmed-secret ");
-}
 
 /// <summary>Stores one kind of finding of the copy job. Each machine has its own row.</summary>
 /// <param name="prefix">The beginning of the rows' names.</param>

@@ -1,10 +1,6 @@
-using System.Data.Common;
-using NetworkBackend.Journals;
 using NetworkBackend.Monitoring;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Silo.Backups.Duties;
 using NetworkBackend.Silo.Storage;
-using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Backups.Copying;
 
@@ -16,7 +12,8 @@ namespace NetworkBackend.Silo.Backups.Copying;
 /// An order is a line that begins with one of the words below, and all other lines are for the log.
 /// <list type="bullet">
 /// <item><c>erased</c>: a line of the receiver's next <c>erased.log</c></item>
-/// <item><c>signature</c>: the line that signs it; missing if nothing may be sent</item>
+/// <item><c>signature</c>: the line that signs it</item>
+/// <item><c>refuse</c>: why nothing may be sent</item>
 /// <item><c>send</c>: a file of a backup</item>
 /// <item><c>encrypt</c>: a file of a backup, to encrypt and send</item>
 /// <item><c>delete</c>: a pattern for rsync, to delete after sending</item>
@@ -33,34 +30,28 @@ internal sealed class CopyPlanner(
     Action<string> say
 )
 {
-    /// <summary>A database that hangs must not stop the copy.</summary>
-    private static readonly TimeSpan databaseTimeout = TimeSpan.FromMinutes(1);
+    private readonly CopyRecorder _recorder = new(dataFolder, original, clock, say);
+    private readonly DateTimeOffset _now = clock.GetUtcNow();
 
-    private string MissingErasuresPath => Path.Combine(dataFolder, DataFiles.MissingErasures);
-
+    /// <exception cref="StartRefusedException">The machine has no anchor, or was restored after the report.</exception>
     public async Task Plan(string backups, CopyReport report)
     {
-        var now = clock.GetUtcNow();
-        var machine = MachineHistory.Read(dataFolder, report.Subfolder);
-        var logs = report.Logs.Select(signer.Verify).Where(it => it.IsOfThisInstallation).ToList();
-        var ahead = logs.Where(it => machine.IsBehind(it, now)).ToList();
+        var machine = MachineHistory.Read(dataFolder, report);
+        var logs = report.Logs.Select(signer.Verify).Where(machine.IsComparableWith).ToList();
+        var ahead = logs.Where(it => machine.IsBehind(it, _now)).ToList();
         var erasures = ErasureUnion.Of(machine, logs);
-        var comparison = await Compare(backups, report, machine, ahead, erasures);
-        CopyEncryption encryption = new(
-            report.Key,
-            report.SavedKey,
-            [.. logs.Select(it => report.CopyIn(it.Subfolder))]
-        );
+        var comparison = Compare(backups, report, machine, ahead, erasures);
+        var copies = logs.Select(it => report.CopyIn(it.Subfolder));
+        CopyEncryption encryption = new(report.Key, report.SavedKey, [.. copies]);
 
-        // In this order, because the server reads from the finding when the lost period began.
-        var isClockTrusted = await TryRecordAndCheckClock(comparison.FindGoneBack(), encryption, now);
-        TryHandOverMissingErasures(erasures.Missing);
+        // The server reads from the finding when the lost period began. Both come before hashing, which can take long.
+        var isClockTrusted = await _recorder.Record(comparison, encryption, machine);
+        _recorder.HandOverErasures(erasures.Missing);
 
-        var others = report.Listing.ListOtherBackups(report.Subfolder, now);
-        Order("kept", others.Select(it => (it with { Folder = $"{report.Target}/{it.Folder}" }).ToLine()));
-        Order("earlier-secret", encryption.ListNeedingEarlierSecret());
+        ListOtherBackups(report, encryption);
         if (encryption.Mode == CopyMode.NotStarted)
         {
+            Order("refuse", ["Nothing is copied until you have run: network-backend-admin --set-up-copy"]);
             return;
         }
 
@@ -68,13 +59,12 @@ internal sealed class CopyPlanner(
         var anchor = ahead.Find(it => it.Subfolder == report.Subfolder)?.Anchor ?? machine.Anchors[^1];
         Order("erased", erasures.Lines);
         Order("signature", [signer.Sign(erasures.Trusted, anchor)]);
-        OrderBackups(comparison.Here, encryption.Mode);
-        var expired = comparison.ListExpired(isClockTrusted && encryption.MayDelete ? now : null);
+        var verified = await OrderBackups(backups, comparison, encryption.Mode);
+        var expired = verified.ListExpired(isClockTrusted && encryption.MayDelete ? _now : null);
         Order("delete", expired.SelectMany(CopiedFiles.DeletionPatterns));
     }
 
-    /// <summary>Also remembers the result for the next run, and logs it.</summary>
-    private async Task<CopyComparison> Compare(
+    private CopyComparison Compare(
         string backups,
         CopyReport report,
         MachineHistory machine,
@@ -82,69 +72,45 @@ internal sealed class CopyPlanner(
         ErasureUnion erasures
     )
     {
-        var now = clock.GetUtcNow();
+        var here = LocalBackup.ListAll(backups, _now);
         var received = report.Listing.ListBackups(report.Subfolder);
-        var here = await LocalBackup.ListAll(backups, received, now, say);
         var memory = CopyMemory.TryRead(dataFolder, report.Copy, machine.FirstAnchorOfChain);
-
-        // A stopped server, or a silo of a cluster, has not taken the last run's lines.
-        var areLeftWaiting = !erasures.Missing.IsEmpty && File.Exists(MissingErasuresPath);
-        CopyComparison comparison = new(
-            report.Copy,
-            here,
-            received,
-            memory,
-            areLeftWaiting || !erasures.Unsigned.IsEmpty
-        )
+        var areLeftWaiting = !erasures.Missing.IsEmpty && _recorder.AreErasuresWaiting;
+        var hasUnknownErasures = areLeftWaiting || !erasures.Unsigned.IsEmpty;
+        return new(report.Copy, here, received, memory, hasUnknownErasures)
         {
             IsBehind = ahead.Count > 0,
-            LaterCopies = report.ListLaterCopies(ahead.Select(it => it.Subfolder), now),
+            LaterCopies = report.ListLaterCopies(ahead.Select(it => it.Subfolder), _now),
         };
-        var nextMemory = comparison.ToMemory(now) with { FirstAnchorOfChain = machine.FirstAnchorOfChain };
-        TryWrite("The comparison could not be saved for the next run", () => nextMemory.Write(dataFolder));
-        if (comparison.FindGoneBack() is { } goneBack)
-        {
-            say(Describe(goneBack));
-        }
-
-        return comparison;
     }
 
-    /// <summary>Only the server writes <c>erased.log</c>. It takes this file, and repeats what it lists.</summary>
-    private void TryHandOverMissingErasures(ImmutableArray<string> missing)
+    private void ListOtherBackups(CopyReport report, CopyEncryption encryption)
     {
-        if (missing.IsEmpty)
-        {
-            return;
-        }
-
-        say(
-            $"The copy has {missing.Length} lines of {DataFiles.Erased} that this machine lacks. The server repeats them."
-        );
-        TryWrite("They could not be saved", () => PrivateFile.Write(MissingErasuresPath, string.Join('\n', missing)));
+        var others = report.Listing.ListOtherBackups(report.Subfolder, _now);
+        Order("kept", others.Select(it => (it with { Folder = $"{report.Target}/{it.Folder}" }).ToLine()));
+        Order("earlier-secret", encryption.ListNeedingEarlierSecret());
     }
 
-    /// <summary>The newest is encrypted first, because a large copy can take several runs.</summary>
-    private void OrderBackups(ImmutableArray<LocalBackup> here, CopyMode mode)
+    /// <summary>
+    /// The newest goes first, because a large copy can take several runs. Its manifest follows its encrypted files, so
+    /// that nobody is offered half a backup.
+    /// </summary>
+    /// <returns>The comparison, with which backups are intact.</returns>
+    private async Task<CopyComparison> OrderBackups(string folder, CopyComparison comparison, CopyMode mode)
     {
-        foreach (var backup in here.Reverse())
+        List<LocalBackup> verified = [];
+        foreach (var listed in comparison.Here.Reverse())
         {
+            var copy = comparison.Received.FirstOrDefault(it => it.Name == listed.Name);
+            var backup = await listed.Verify(folder, copy, say);
             var toEncrypt = mode == CopyMode.Encrypted ? backup.FilesToSend.Intersect(CopiedFiles.NamesToEncrypt) : [];
-            Order("send", backup.FilesToSend.Except(toEncrypt).Select(it => $"/{backup.Name}/{it}"));
             Order("encrypt", toEncrypt.Select(it => $"/{backup.Name}/{it}"));
+            Order("send", backup.FilesToSend.Except(toEncrypt).Select(it => $"/{backup.Name}/{it}"));
+            verified.Insert(0, backup);
         }
 
-        Order("intact", here.Where(it => it.IsIntact).Select(it => it.Name));
-    }
-
-    private static string Describe(GoneBackFacts facts)
-    {
-        var erasures = facts.LacksErasures ? " The copy has erasures that the server has not repeated." : "";
-        var place = facts.LaterCopy is null ? "" : $" in {facts.LaterCopy}";
-        var names = string.Join(", ", facts.NewerBackups);
-        var backups = facts.NewerBackups.IsEmpty ? "" : $" Newer backups{place}: {names}.";
-        return $"This machine has gone back, so nothing is deleted in {facts.Copy}.{erasures}{backups} "
-            + "See docs/operate/runbook.md#the-machine-has-gone-back";
+        Order("intact", verified.Where(it => it.IsIntact).Select(it => it.Name));
+        return comparison with { Here = [.. verified] };
     }
 
     private void Order(string word, IEnumerable<string> values)
@@ -154,61 +120,4 @@ internal sealed class CopyPlanner(
             say($"{word} {value}");
         }
     }
-
-    /// <summary>A full disk must not stop the copy.</summary>
-    private void TryWrite(string failure, Action write)
-    {
-        try
-        {
-            write();
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            say($"{failure}: {error.Message}");
-        }
-    }
-
-    /// <summary>Returns true if the clock can be trusted, which only the database knows.</summary>
-    private async Task<bool> TryRecordAndCheckClock(
-        GoneBackFacts? goneBack,
-        CopyEncryption encryption,
-        DateTimeOffset now
-    )
-    {
-        DateTimeOffset? trusted = null;
-        try
-        {
-            var use = original.UseOriginalDatabase(async database =>
-            {
-                await CopyFindings.GoneBack.Write(database, goneBack, now);
-                await CopyFindings.UnconfirmedSecret.Write(database, encryption.FindUnconfirmedSecret(), now);
-                trusted = await ClockWatch.ReadLastTrustedTime(new ReadModel(database), CancellationToken.None);
-            });
-            await use.WaitAsync(databaseTimeout, clock);
-        }
-        catch (Exception error) when (IsOutage(error))
-        {
-            say(
-                $"Nothing is deleted in the copy, because the database failed: {error.Message.ReplaceLineEndings(" ")}"
-            );
-            return false;
-        }
-
-        var isTrusted = now - trusted <= ClockLimits.Default.JumpThreshold;
-        if (!isTrusted)
-        {
-            say("Nothing is deleted in the copy, because the clock is doubted.");
-        }
-
-        return isTrusted;
-    }
-
-    private static bool IsOutage(Exception error) =>
-        error
-            is StartRefusedException
-                or StorageException
-                or StatementFailedException
-                or DbException
-                or IOException
-                or TimeoutException;
 }

@@ -23,22 +23,22 @@ internal sealed record CopyReport(
     /// <inheritdoc cref="CopyEncryption.SavedKey"/>
     public string? SavedKey { get; init; }
 
+    /// <summary>The anchor from which the job has made the subfolder's name.</summary>
+    public string? NamingAnchor { get; init; }
+
     /// <summary>
-    /// Reads lines that begin with <c>target</c>, <c>subfolder</c>, <c>key</c>, <c>saved-key</c> or <c>file</c>, and
-    /// those in which a subfolder's name follows <c>mine</c>, <c>signature</c> or <c>erased</c>.
+    /// Reads lines that begin with <c>target</c>, <c>subfolder</c>, <c>anchor</c>, <c>key</c>, <c>saved-key</c> or
+    /// <c>file</c>, and those in which a subfolder's name follows <c>mine</c>, <c>signature</c> or <c>erased</c>.
     /// </summary>
     /// <exception cref="StartRefusedException">They have another form.</exception>
     public static CopyReport Parse(IEnumerable<string> lines)
     {
         var values = GroupByFirstWord(lines);
-        var mine = values["mine"].ToHashSet();
-        var signatures = GroupByFirstWord(values["signature"]);
-        var erasures = GroupByFirstWord(values["erased"]);
-        var logs = mine.Union(signatures.Select(it => it.Key))
-            .Select(it => new ReceivedLog(it, [.. erasures[it]], signatures[it].FirstOrDefault(), mine.Contains(it)));
-        return new(DemandOne("target"), DemandOne("subfolder"), ReceiverListing.Parse(values["file"]), [.. logs])
+        var listing = ReceiverListing.Parse(values["file"]);
+        return new(DemandOne("target"), DemandOne("subfolder"), listing, [.. ParseLogs(values)])
         {
             Key = DemandOne("key"),
+            NamingAnchor = values["anchor"].FirstOrDefault(),
             SavedKey = values["saved-key"].FirstOrDefault(),
         };
 
@@ -68,6 +68,18 @@ internal sealed record CopyReport(
         return [.. others.OrderDescending(StringComparer.Ordinal).Select(CopyIn)];
 
         static bool IsBefore(string first, string second) => string.CompareOrdinal(first, second) < 0;
+    }
+
+    private static IEnumerable<ReceivedLog> ParseLogs(ILookup<string, string> values)
+    {
+        var mine = values["mine"].ToHashSet();
+        var signatures = GroupByFirstWord(values["signature"]);
+        var erasures = GroupByFirstWord(values["erased"]);
+        foreach (var subfolder in mine.Union(signatures.Select(it => it.Key)))
+        {
+            var signature = signatures[subfolder].FirstOrDefault();
+            yield return new(subfolder, [.. erasures[subfolder]], signature, mine.Contains(subfolder));
+        }
     }
 
     private static ILookup<string, string> GroupByFirstWord(IEnumerable<string> lines)

@@ -11,33 +11,32 @@ internal sealed record LocalBackup(string Name, DateTimeOffset Made, bool IsInta
     /// <summary>The names of the files that the receiver lacks.</summary>
     public ImmutableArray<string> FilesToSend { get; init; } = [];
 
-    /// <summary>The backups at any depth of a folder, oldest first. Only those that have changed are hashed.</summary>
-    /// <param name="say">Called for each backup that is not copied.</param>
-    public static async Task<ImmutableArray<LocalBackup>> ListAll(
-        string folder,
-        ImmutableArray<ReceivedBackup> received,
-        DateTimeOffset now,
-        Action<string> say
-    )
-    {
-        List<LocalBackup> backups = [];
-        foreach (var backup in BackupOrder.NewestFirst(ListFinished(folder), now).Reverse())
-        {
-            var name = Path.GetRelativePath(folder, backup.FullName);
-            var made = BackupOrder.TimeFromName(backup) ?? backup.LastWriteTimeUtc;
-            try
-            {
-                var changed = await ListVerifiedChanges(backup, received.FirstOrDefault(it => it.Name == name));
-                backups.Add(new(name, made, IsIntact: !BackupFolders.HasBrokenLog(backup)) { FilesToSend = changed });
-            }
-            catch (Exception error) when (error is StartRefusedException or IOException or UnauthorizedAccessException)
-            {
-                say($"{backup.FullName} is damaged, and is not copied.");
-                backups.Add(new(name, made, IsIntact: false));
-            }
-        }
+    /// <summary>The backups at any depth of a folder, oldest first. None counts as intact until it is verified.</summary>
+    public static ImmutableArray<LocalBackup> ListAll(string folder, DateTimeOffset now) =>
+        [
+            .. from backup in BackupOrder.NewestFirst(ListFinished(folder), now).Reverse()
+            let name = Path.GetRelativePath(folder, backup.FullName)
+            let made = BackupOrder.TimeFromName(backup) ?? backup.LastWriteTimeUtc
+            select new LocalBackup(name, made, IsIntact: false),
+        ];
 
-        return [.. backups];
+    /// <summary>Finds the files to send. The backup is hashed only if there are any.</summary>
+    /// <param name="folder">The folder of all backups.</param>
+    /// <param name="copy">What the receiver has of it; null for nothing.</param>
+    /// <param name="say">Called if it is not copied.</param>
+    public async Task<LocalBackup> Verify(string folder, ReceivedBackup? copy, Action<string> say)
+    {
+        DirectoryInfo backup = new(Path.Combine(folder, Name));
+        try
+        {
+            var changed = await ListVerifiedChanges(backup, copy);
+            return this with { IsIntact = !BackupFolders.HasBrokenLog(backup), FilesToSend = changed };
+        }
+        catch (Exception error) when (error is StartRefusedException or IOException or UnauthorizedAccessException)
+        {
+            say($"{backup.FullName} is damaged, and is not copied.");
+            return this;
+        }
     }
 
     /// <summary>The job's lists have one path on each line, so they cannot name a folder with a line break.</summary>

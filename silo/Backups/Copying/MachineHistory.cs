@@ -16,8 +16,11 @@ internal sealed record MachineHistory(string Subfolder, IReadOnlyList<string> An
 
     private string? LastRestoreAnchor => Anchors.LastOrDefault(it => LogHistory.ParseRestore(it) is not null);
 
-    /// <exception cref="StartRefusedException">There is no anchor.</exception>
-    public static MachineHistory Read(string dataFolder, string subfolder)
+    /// <summary>True for a silo of a cluster.</summary>
+    public bool IsInCluster { get; init; }
+
+    /// <exception cref="StartRefusedException">There is no anchor, or the report is from before a restore.</exception>
+    public static MachineHistory Read(string dataFolder, CopyReport report)
     {
         var anchors = LogHistory.ReadAnchors(dataFolder);
         if (anchors.Count == 0)
@@ -26,8 +29,23 @@ internal sealed record MachineHistory(string Subfolder, IReadOnlyList<string> An
         }
 
         ErasureFile erasures = new(Path.Combine(dataFolder, DataFiles.Erased));
-        return new(subfolder, anchors, [.. erasures.ReadCompleteLines()]);
+        MachineHistory machine = new(report.Subfolder, anchors, [.. erasures.ReadCompleteLines()])
+        {
+            IsInCluster = File.Exists(Path.Combine(dataFolder, DataFiles.Epoch)),
+        };
+        if (report.NamingAnchor is { } naming && naming != machine.FirstAnchorOfChain)
+        {
+            throw new StartRefusedException("The server was restored meanwhile, and the next run has a new subfolder.");
+        }
+
+        return machine;
     }
+
+    /// <summary>
+    /// Without a valid signature, another machine's subfolder may belong to any installation. In a cluster it belongs to
+    /// another silo, which writes other anchors.
+    /// </summary>
+    public bool IsComparableWith(ReceivedLog log) => log.IsOfThisMachine || (log.Anchor is not null && !IsInCluster);
 
     /// <summary>True if the machine lacks what a signed subfolder has, and the operator has not restored since.</summary>
     public bool IsBehind(ReceivedLog log, DateTimeOffset now)

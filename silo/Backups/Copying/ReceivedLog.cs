@@ -15,7 +15,4 @@ internal sealed record ReceivedLog(
 
     /// <summary>The newest line of its server's <c>anchors.log</c>; null without a valid signature.</summary>
     public string? Anchor { get; init; }
-
-    /// <summary>Without a signature, another machine's subfolder may belong to any installation.</summary>
-    public bool IsOfThisInstallation => IsOfThisMachine || Anchor is not null;
 }

@@ -75,6 +75,7 @@ internal sealed class RestoreDetector(
             RestoreDueFile.MarkEpochBegunStatement,
             LostCommitsMarker.ClearMarkStatement(claim.HolderName),
             CopyFindings.GoneBack.ClearAllStatement,
+            CopyFindings.UnconfirmedSecret.ClearAllStatement,
             InstallationTimes.ClearStatement(ServerTroubleTasks.UrgentSince),
         ];
         await erasures.EraseAgain(cancellation);

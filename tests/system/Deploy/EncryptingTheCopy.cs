@@ -26,6 +26,8 @@ public sealed class EncryptingTheCopy : DebianCopyTest
         await PrepareNewMachine(keepAs: "old", subfolder);
         Assert.Matches("(?s)--real-server.*--rehearsal", await Fail(PackageManual.Restore, "Nothing was changed"));
         await RehearseWithdrawal(subfolder);
+        await Fail($"{PackageManual.Restore}/$(ls {Received}/{subfolder}/backups)", "or a rehearsal");
+        await Fail("network-backend-admin --set-up-copy", "never copied");
 
         await Machine.Do($"subfolder={subfolder}\n{PackageManual.FetchCopy}");
         await Machine.Do($"{PackageManual.Restore}/$(ls {Received}/{subfolder}/backups) --real-server");

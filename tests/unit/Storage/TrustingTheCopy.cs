@@ -72,10 +72,19 @@ public class TrustingTheCopy
             },
         ];
 
-        Assert.True(signer.Verify(log).IsOfThisInstallation);
-        Assert.All(changed.Select(signer.Verify), it =>
-            Assert.True(it is { SignedLines: [], IsOfThisInstallation: false })
-        );
+        Assert.True(machine.IsComparableWith(signer.Verify(log)));
+        Assert.All(changed.Select(signer.Verify), it => Assert.Empty(it.SignedLines));
+        Assert.DoesNotContain(changed.Select(signer.Verify), machine.IsComparableWith);
+    }
+
+    [Fact]
+    public void a_silo_of_a_cluster_is_not_compared_with_another_silo()
+    {
+        var silo = machine with { IsInCluster = true };
+        var log = signer.Verify(Signed("other", Anchor(3)));
+
+        Assert.False(silo.IsComparableWith(log));
+        Assert.True(silo.IsComparableWith(log with { IsOfThisMachine = true }));
     }
 
     [Fact]

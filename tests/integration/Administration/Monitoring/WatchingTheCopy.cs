@@ -86,7 +86,10 @@ public sealed class WatchingTheCopy : IDisposable
         using var visitor = await SignedInOperator.OpenBrowser(server.Gateway);
         visitor.Shows("Serveren gjentar selv slettingene");
 
+        var firstAnchor = File.ReadLines(Path.Combine(server.Service<SiloSettings>().DataFolder, DataFiles.Anchors))
+            .First();
         await server.RestartWithErasures(server.Log);
+        await Assert.ThrowsAsync<StartRefusedException>(() => Plan(server, [.. report, $"anchor {firstAnchor}"]));
         await Plan(server, [.. report.Select(it => it == "subfolder own" ? "subfolder next" : it)]);
         Assert.DoesNotContain("machine-went-back", await server.ReadText("/v1/status"), StringComparison.Ordinal);
     }
@@ -136,7 +139,7 @@ public sealed class WatchingTheCopy : IDisposable
             _ => { }
         );
 
-        Assert.Empty(await Plan(server, emptyCopy[..^1]));
+        Assert.StartsWith("refuse ", Assert.Single(await Plan(server, emptyCopy[..^1])), StringComparison.Ordinal);
 
         await server.Gateway.Public.Get("/health/overall").IsStatus(503);
         using var visitor = await SignedInOperator.OpenBrowser(server.Gateway);
@@ -157,7 +160,7 @@ public sealed class WatchingTheCopy : IDisposable
 
         var plan = await Plan(server, report);
         Assert.Equal(["/whole/network.db"], Orders(plan, "encrypt"));
-        Assert.Contains("/whole/manifest.json", Orders(plan, "send"));
+        Assert.True(plan.IndexOf("send /whole/manifest.json") > plan.IndexOf("encrypt /whole/network.db"));
         Assert.All(Orders(plan, "send"), it => Assert.DoesNotMatch("damaged|key|network.db", it));
         Assert.Contains("/old/manifest.json", Orders(plan, "delete"));
 
