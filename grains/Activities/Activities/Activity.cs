@@ -129,6 +129,10 @@ internal sealed partial record Activity
 
     public CourseHistory? CourseHistory { get; init; }
 
+    /// <summary>The rule before a cancelled day lowered it; null if none has since the organisers chose it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public CertificateRule? OriginalCertificateRule { get; init; }
+
     public ActivityDoubts ScheduleDoubts { get; init; } = ActivityDoubts.None;
 
     /// <summary>True if the usual evaluation is to be opened.</summary>
@@ -341,6 +345,8 @@ internal sealed partial record Activity
                 {
                     Facts = changed.Facts,
                     SeatRules = changed.Rules,
+                    OriginalCertificateRule =
+                        changed.Facts.CertificateAfter == Facts?.CertificateAfter ? OriginalCertificateRule : null,
                     Sequence = IsPublic && ChangesTimeOrPlace(changed) ? Sequence + 1 : Sequence,
                     InvitedMembers = OrganiserList.MemberConsentsAfterEdit(changed.Facts.Profile),
                     TimesUnlisted =
@@ -478,6 +484,7 @@ internal sealed partial record Activity
                         CertificateAfter = reshaped.CertificateAfter ?? Facts.CertificateAfter,
                     },
                     Sequence = IsPublic ? Sequence + 1 : Sequence,
+                    OriginalCertificateRule = reshaped.CertificateAfter is null ? OriginalCertificateRule : ChosenCertificateRule(),
                     UnansweredChoiceRule = reshaped.Unanswered,
                     FormatChanges = IsPublic
                         ? FormatChanges.Add(new PastFormatChange(reshaped.To, reshaped.At, reshaped.ReasonHash))

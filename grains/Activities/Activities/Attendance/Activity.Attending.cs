@@ -23,22 +23,25 @@ internal sealed partial record Activity
             { } minDays => Math.Min(minDays, Math.Max(1, DaysIfMultiDay.Length)),
         };
 
-    /// <summary>
-    /// People may miss as many days as before when the organisers cancel some: three of four become two of three. A
-    /// cancelled day that returns counts again. Null if the number stays.
-    /// </summary>
+    /// <summary>The organisers' own rule, also after cancelled days have lowered it; null if there is none.</summary>
+    private CertificateRule? ChosenCertificateRule() =>
+        OriginalCertificateRule
+        ?? (
+            DaysRequiredForCertificate is { } required && !DaysIfMultiDay.IsEmpty
+                ? new CertificateRule(required, DaysIfMultiDay.Length)
+                : null
+        );
+
+    /// <summary>Null if the number stays.</summary>
     private int? DaysRequiredAfterChangeTo(PlannedTime times, ImmutableArray<ShownSession> programme)
     {
-        if (DaysRequiredForCertificate is not ({ } required and > 1) || times.Starts is null || DaysIfMultiDay.IsEmpty)
+        if (times.Starts is null || ChosenCertificateRule() is not { } rule)
         {
             return null;
         }
 
-        var days = PlannedDays.Of(times, programme);
-        var added = Math.Max(1, days.Length) - DaysIfMultiDay.Length;
-        var returned = (CourseHistory?.Dropped ?? []).Select(it => it.Day).Intersect(days.Except(DaysIfMultiDay));
-        var difference = Math.Min(added, returned.Count());
-        return difference == 0 ? null : Math.Max(1, required + difference);
+        var required = rule.RequiredOutOf(Math.Max(1, PlannedDays.Of(times, programme).Length));
+        return required == DaysRequiredForCertificate ? null : required;
     }
 
     /// <summary>

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Agendas.Desk;
 [Trait("Size", "rest")]
 public class KeepingACertificateWithinReach(FailingCommands gateway)
 {
-    [Theory, InlineData(4, 3), InlineData(3, 2), InlineData(1, 1)]
+    [Theory, InlineData(4, 3), InlineData(3, 2), InlineData(2, 1), InlineData(1, 1)]
     public async Task a_sick_day_lowers_the_required_days_until_it_is_undone(int required, int afterwards)
     {
         using var day = await StagedDay.Create(gateway, gateway.Clock);
