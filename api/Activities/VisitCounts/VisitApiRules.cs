@@ -13,6 +13,7 @@ internal static class VisitApiRules
 
             You can change this year and the last. A month that is over can have a total, which replaces its days in the
             sums. The days are kept, and count again if you remove the total. With `offering`, the total is that group's.
+            The offering's own `years` add up only its days, without such totals.
 
             A request saves all its changes or none. It returns the latest year that it names.
             """

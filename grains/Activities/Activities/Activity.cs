@@ -484,7 +484,9 @@ internal sealed partial record Activity
                         CertificateAfter = reshaped.CertificateAfter ?? Facts.CertificateAfter,
                     },
                     Sequence = IsPublic ? Sequence + 1 : Sequence,
-                    OriginalCertificateRule = reshaped.CertificateAfter is null ? OriginalCertificateRule : ChosenCertificateRule(),
+                    OriginalCertificateRule = reshaped.CertificateAfter is null
+                        ? OriginalCertificateRule
+                        : ChosenCertificateRule(),
                     UnansweredChoiceRule = reshaped.Unanswered,
                     FormatChanges = IsPublic
                         ? FormatChanges.Add(new PastFormatChange(reshaped.To, reshaped.At, reshaped.ReasonHash))

@@ -38,9 +38,11 @@ public sealed class CentreWeek(SiteContext at, PublicDays programme, Door door)
 
     public string Dates => NorwegianDates.FormatDateRange(Range.First, Range.Last, Words, at.Today);
 
-    /// <summary>Null in a week without a programme, in which nobody should be told to just come.</summary>
+    /// <summary>Null in a week with nothing that people can just come to.</summary>
     public string? Invitation =>
-        programme.Rows.Any(it => !it.Occurrence.IsCancelled) ? Words.JustComeUnlessStated : null;
+        programme.Rows.Any(it => it.Occurrence is { State: OccurrenceState.On, Way: WayToJoin.WalkIn })
+            ? Words.JustComeUnlessStated
+            : null;
 
     public string Path => at.Links.WeekOf(Centre, Range.First);
 
@@ -113,7 +115,14 @@ public sealed class CentreWeek(SiteContext at, PublicDays programme, Door door)
 
     private static DayOfProgramme DescribeDay(DateOnly date, PublicDays programme, SiteWords words)
     {
-        var rows = programme.Rows.Where(it => it.Day == date).ToImmutableArray();
+        var underWay =
+            from row in programme.Rows
+            where row.ContinuesOn(date)
+            select row with
+            {
+                Time = row.Time.Length == 0 ? "" : words.UnderWayLabel,
+            };
+        var rows = underWay.Concat(programme.Rows.Where(it => it.Day == date)).ToImmutableArray();
         var hours = programme.HoursOn(date);
         var line = hours switch
         {

@@ -70,5 +70,5 @@ internal sealed class CentreWeekPages(IGrainFactory grains, PageRenderer rendere
         OrganisationId centre,
         DayRange? days,
         CancellationToken cancellation
-    ) => days is null ? null : ChangeNotice.Of(await PublicDays.Load(grains, at, centre, days, cancellation), at);
+    ) => days is null ? null : ChangeNotice.Describe(await PublicDays.Load(grains, at, centre, days, cancellation), at);
 }

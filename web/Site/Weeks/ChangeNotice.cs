@@ -1,4 +1,5 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.OpenDoors;
@@ -7,11 +8,11 @@ namespace NetworkBackend.Web.Weeks;
 
 /// <summary>What is cancelled or closed at a centre on some days. Every line names its date.</summary>
 /// <param name="Title">For example "Avlyst onsdag 13. januar hos Solsiden".</param>
-/// <param name="Path">The address of these days, which no other preview shares.</param>
+/// <param name="Path">The address of these days. It differs with the lines, because previews are cached by address.</param>
 public sealed record ChangeNotice(string Title, ImmutableArray<string> Lines, string Path)
 {
     /// <summary>Null if nothing public has changed on the days.</summary>
-    internal static ChangeNotice? Of(PublicDays days, SiteContext at)
+    internal static ChangeNotice? Describe(PublicDays days, SiteContext at)
     {
         var words = at.Words;
         var special = days.Hours.Where(it => it.IsSpecial).ToArray();
@@ -36,34 +37,36 @@ public sealed record ChangeNotice(string Title, ImmutableArray<string> Lines, st
             _ => words.ChangesLabel,
         };
         var dates = first == last ? NameDay(first, at) : NorwegianDates.FormatDateRange(first, last, words, at.Today);
+        var version = Digests.ShortHash(string.Join('\n', lines), length: 6);
         return new(
             $"{label} {dates} {words.AtCentre} {at.NameOf(days.Centre)}",
             lines,
-            at.Links.ChangesOf(days.Centre, days.Range)
+            $"{at.Links.ChangesOf(days.Centre, days.Range)}&v={version}"
         );
     }
 
     internal string ToPlainText(SiteContext at) =>
         string.Join('\n', [Title, .. Lines, $"{at.Words.SeeChanges}: {at.PublicOrigin}{Path}"]);
 
-    /// <summary>Null for a date as usual, and for one of the many that a long closing cancels.</summary>
+    /// <summary>Null for a date as usual, and for one of the many that a long closing affects.</summary>
     private static string? DescribeRow(WeekRow row, bool isHouseClosed, DayRange range, SiteContext at)
     {
         var occurrence = row.Occurrence;
-        var isCancelledByClosing = occurrence is { IsCancelled: true, Cause: OccurrenceCause.CentreClosed };
-        if (isCancelledByClosing && range.First != range.Last)
+        var isDueToClosing = occurrence.Cause == OccurrenceCause.CentreClosed;
+        if (isDueToClosing && occurrence.State != OccurrenceState.On && range.First != range.Last)
         {
             return null;
         }
 
         var day = NorwegianDates.Capitalise(NameDay(row.Day, at));
-        var text = (isCancelledByClosing ? row with { Remark = null } : row).ToPlainText(at);
+        var text = (isDueToClosing && occurrence.IsCancelled ? row with { Remark = null } : row).ToPlainText(at);
         if (occurrence.State != OccurrenceState.On)
         {
             return $"{day}, {text}";
         }
 
-        return isHouseClosed ? $"{day}, {at.Words.GoesAheadLabel.ToLowerInvariant()}: {text}" : null;
+        var goesAhead = isHouseClosed && occurrence.Ends > at.Now;
+        return goesAhead ? $"{day}, {at.Words.GoesAheadLabel.ToLowerInvariant()}: {text}" : null;
     }
 
     private static string NameDay(DateOnly day, SiteContext at) =>

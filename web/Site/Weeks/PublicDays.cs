@@ -24,9 +24,9 @@ public sealed record PublicDays(
         CancellationToken cancellation
     )
     {
-        AgendaSelection selection = new(range.First, range.Last) { Centres = [centre], WithCancelledCourseDays = true };
+        AgendaSelection selection = new(range.First, range.Last) { Centres = [centre], WithDropped = true };
         var occurrences = await ReadAll(grains, selection, cancellation);
-        occurrences.RemoveAll(it => it.Day < range.First && !it.LastsDays);
+        occurrences.RemoveAll(it => it.Day > range.Last || (it.Day < range.First && !it.LastsDays));
 
         AgendaSelection afterwards = new(range.Last.AddDays(1), range.Last.AddYears(1))
         {

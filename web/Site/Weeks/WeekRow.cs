@@ -76,6 +76,13 @@ public sealed record WeekRow(Occurrence Occurrence, DayEntry Entry, DateOnly Day
         };
     }
 
+    /// <summary>True on the later days of something that lasts several.</summary>
+    internal bool ContinuesOn(DateOnly day) =>
+        Day < day
+        && Occurrence.LastsDays
+        && Occurrence.Precision != TimePrecision.Rough
+        && day <= DateOnly.FromDateTime(NorwegianDates.ToLocal(Occurrence.LastMoment));
+
     /// <summary>For example "11–13 Turgruppe, gratis. Vi møtes på stasjonen".</summary>
     internal string ToPlainText(SiteContext at)
     {

@@ -95,15 +95,16 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
         }
 
         var begins = NorwegianDates.FormatRfc3339(NorwegianDates.StartOfDay(monday.ToDateTime(default)));
-        return
-        [
-            .. from row in rows
+        var listed =
+            from row in rows
             let starts = row.QuerySelector("time")!.GetAttribute("datetime")
             where string.CompareOrdinal(starts, begins) >= 0
             let said = row.QuerySelector("b")?.TextContent
                 ?? row.QuerySelectorAll("p").LastOrDefault()?.TextContent.Split(". ")[^1]
-            select $"{starts} {row.QuerySelector("a")!.GetAttribute("href")} {StateOf(said)}",
-        ];
+            select $"{starts} {row.QuerySelector("a")!.GetAttribute("href")} {StateOf(said)}";
+
+        // What lasts several days stands under each of them.
+        return [.. listed.Distinct()];
     }
 
     /// <summary>The start and the status that a page gives search engines; null if it gives them no event.</summary>

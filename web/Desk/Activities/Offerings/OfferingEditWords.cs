@@ -82,6 +82,10 @@ internal static class OfferingEditWords
             "Tallet for hver dag er ikke offentlig. Tøm feltet for å ta bort et tall.",
             "Talet for kvar dag er ikkje offentleg. Tøm feltet for å ta bort eit tal.",
             "The daily figures are not public. Clear a field to remove its figure."];
+        public string MonthlyTotalsAreElsewhere => words[
+            "Et tall for en hel måned står bare i «Årets tall». Der gjelder det i stedet for dagene.",
+            "Eit tal for ein heil månad står berre i «Tala for året». Der gjeld det i staden for dagane.",
+            "A total for a whole month appears only in ‘Annual figures’, where it replaces that month's days."];
         public string NotANumberOfPeople => words[
             "Skriv antallet som et tall, for eksempel 12.",
             "Skriv talet på folk som eit tal, til dømes 12.",

@@ -24,10 +24,17 @@ internal sealed class VisitPages(IGrainFactory grains, PageRenderer renderer, Ta
             new("countMonthsVisits", "POST", DeskLinks.Routes.MonthsVisits, Role.Editor, CountMonth),
         ];
 
-    private async Task<DeskResponse> CountToday(DeskRequest request, CancellationToken cancellation) =>
-        await Save(request, cancellation) is { } error
+    private async Task<DeskResponse> CountToday(DeskRequest request, CancellationToken cancellation)
+    {
+        if (VisitFields.ReadChanges(request) is [])
+        {
+            return DeskResponse.Redirect(request.Context.HomePath);
+        }
+
+        return await Save(request, cancellation) is { } error
             ? await firstPage.Show(request.WithError(error), cancellation)
             : DeskResponse.Redirect(request.Context.HomePath, OfferingMessages.AttendanceSaved);
+    }
 
     private async Task<DeskResponse> CountMonth(DeskRequest request, CancellationToken cancellation)
     {

@@ -24,11 +24,11 @@ internal static class SignsOfLifeWords
         {
             if (signs.LastPost is not { } posted)
             {
-                return words["Ingen saker ennå.", "Ingen saker enno.", "No updates yet."];
+                return words["Ingen offentlige saker ennå.", "Ingen offentlege saker enno.", "No public updates yet."];
             }
 
             var day = NorwegianDates.FormatDate(posted, words, site.Now);
-            return words[$"Siste sak: {day}.", $"Siste sak: {day}.", $"Latest update: {day}."];
+            return words[$"Siste offentlige sak: {day}.", $"Siste offentlege sak: {day}.", $"Latest public update: {day}."];
         }
 
         public string DescribeLastHoursCheck(SignsOfLife signs, SiteContext site)

@@ -55,15 +55,23 @@ public sealed class SharingTheWeek(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task paused_and_unlisted_items_are_neither_in_the_week_nor_offered_for_sharing()
+    public async Task the_week_strikes_the_dates_of_a_paused_group()
     {
         var paused = await _day.AddGroup("Pausegruppe", 11);
         await gateway.Operator.Post($"/v1/offerings/{paused}/pause", null, IfMatch.Any).IsStatus(200);
+
+        await _day.FollowFromFirstPage("Uka");
+
+        Assert.Contains("AVLYST: 11–13 Pausegruppe", SharedText, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task an_unlisted_activity_is_neither_in_the_week_nor_offered_for_sharing()
+    {
         var unlisted = await _day.AddActivity("Lukketmøte", 18);
         await gateway.Operator.Patch($"/v1/activities/{unlisted}", new { listed = false }, IfMatch.Any).IsStatus(200);
 
         await _day.FollowFromFirstPage("Uka");
-        Staff.ShowsNo("Pausegruppe");
         Staff.ShowsNo("Lukketmøte");
 
         await _day.FollowFromFirstPage("Avlys i dag");
@@ -83,7 +91,7 @@ public sealed class SharingTheWeek(FailingCommands gateway) : IAsyncLifetime
         Assert.Matches($@"^Avlyst \w+ {DateOf(0)} hos ", lines[0]);
         Assert.Contains($"{DateOf(0)}, AVLYST: 11–13 Turgruppe", lines[1], StringComparison.Ordinal);
         var link = lines[^1].Split(' ')[^1];
-        Assert.EndsWith($"?dager={_day.Today:O}", link, StringComparison.Ordinal);
+        Assert.Contains($"?dager={_day.Today:O}&v=", link, StringComparison.Ordinal);
 
         await Staff.Open(link);
         Assert.Equal((lines[0], $"{lines[1]}.", link), (Preview("title"), Preview("description"), Preview("url")));
@@ -98,6 +106,18 @@ public sealed class SharingTheWeek(FailingCommands gateway) : IAsyncLifetime
 
         Assert.Matches($@"^Stengt \w+ {DateOf(0)} hos ", SharedText);
         Assert.Contains("AVLYST: 11–13 Turgruppe", SharedText, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task closing_early_does_not_announce_what_is_over_and_still_asks_for_visits()
+    {
+        await _day.AddGroup("Morgenkaffe", 10);
+        await _day.SetClockTo(14);
+        await _day.FollowFromFirstPage("Steng i dag");
+        await Staff.Press("Steng");
+
+        Assert.DoesNotContain("går likevel", SharedText, StringComparison.Ordinal);
+        Staff.Shows("Hvor mange var innom");
     }
 
     [Fact]

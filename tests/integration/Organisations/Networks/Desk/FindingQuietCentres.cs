@@ -34,9 +34,9 @@ public class FindingQuietCentres(RunningGateway gateway)
 
         var rows = coordinator.Page.QuerySelectorAll("details .found li").Select(it => it.TextContent).ToArray();
         Assert.Equal(2, rows.Length);
-        Assert.Matches("(?s)Ingen har logget inn.*Ingen saker ennå.*Åpningstidene ble bekreftet", rows[0]);
+        Assert.Matches("(?s)Ingen har logget inn.*Ingen offentlige saker ennå.*Åpningstidene ble bekreftet", rows[0]);
         Assert.Equal(hasLapsed, rows[0].Contains("Ring før du kommer", StringComparison.Ordinal));
-        Assert.Contains("Siste sak:", rows[1], StringComparison.Ordinal);
+        Assert.Contains("Siste offentlige sak:", rows[1], StringComparison.Ordinal);
         Assert.DoesNotContain("Ingen har logget inn", rows[1], StringComparison.Ordinal);
         coordinator.ShowsNo("Kari");
     }
