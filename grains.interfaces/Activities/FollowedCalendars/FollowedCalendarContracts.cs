@@ -18,7 +18,9 @@ public enum CalendarRowKind
     /// <summary>A followed entry that the calendar no longer has. A tick ends its item.</summary>
     Missing,
 
-    /// <summary>A followed entry that has turned private, but whose item could not be removed. A tick ends it.</summary>
+    /// <summary>
+    /// A followed entry that has turned private, but whose item could not be removed. A tick ends it.
+    /// </summary>
     Private,
 
     /// <summary>A followed entry for which nothing waits.</summary>

@@ -378,7 +378,7 @@ public static class WaitingTypes
     /// <summary>Confirm an offering, which nobody has checked for long.</summary>
     public const string OfferingUnchecked = "offering.unchecked";
 
-    /// <summary>Review the new, changed or missing entries of the centre's calendar. The title has their number.</summary>
+    /// <summary>Review the new, changed or missing entries of the centre's calendar.</summary>
     public const string CalendarReview = "calendar.review";
 
     /// <summary>Find out why the centre's calendar has given no readable answer for three hours.</summary>

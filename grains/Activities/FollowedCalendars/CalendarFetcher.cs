@@ -30,7 +30,12 @@ internal sealed class CalendarFetcher(SourceFetcher fetcher, TimeProvider clock)
         return isUrl && webScheme is not null && address!.UserInfo.Length == 0 ? address : null;
     }
 
-    /// <summary>The request is not conditional, because new dates come into view also in an unchanged calendar.</summary>
+    /// <summary>True if this server calls nobody just now, which says nothing about the calendar.</summary>
+    public static bool WasHeldBack(Refusal refusal) => refusal.Code == FetchFailure.Offline.Code;
+
+    /// <summary>
+    /// The request is not conditional, because new dates come into view in an unchanged calendar too.
+    /// </summary>
     public async Task<Outcome<CalendarContents>> Read(Uri address)
     {
         using CancellationTokenSource deadline = new(timeout);

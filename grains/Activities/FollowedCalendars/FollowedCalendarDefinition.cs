@@ -1,6 +1,8 @@
 namespace NetworkBackend.FollowedCalendars;
 
-/// <summary>Defines a centre's calendar. It has no read model: its tasks come from <see cref="CalendarPolls"/>.</summary>
+/// <summary>
+/// Defines a centre's calendar. It has no read model: its tasks come from <see cref="CalendarPolls"/>.
+/// </summary>
 internal sealed class FollowedCalendarDefinition : IAggregateDefinition<FollowedCalendar, FollowedCalendarEvent>
 {
     public string GrainTypeName => "calendar";

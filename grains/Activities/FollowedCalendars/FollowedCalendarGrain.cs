@@ -4,7 +4,9 @@ using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.FollowedCalendars;
 
-/// <summary>Polls a centre's calendar, lets the programme follow it, and takes staff's answers about the rest.</summary>
+/// <summary>
+/// Polls a centre's calendar, lets the programme follow it, and takes staff's answers about the rest.
+/// </summary>
 /// <remarks>
 /// Not reentrant, so that a poll never overtakes an answer. Once begun, a call goes on without its caller.
 /// </remarks>
@@ -157,15 +159,23 @@ internal sealed partial class FollowedCalendarGrain(
             return await FollowContents(contents.Value);
         }
 
-        NotRead(Centre, contents.Refusal.Code);
+        if (!CalendarFetcher.WasHeldBack(contents.Refusal))
+        {
+            await NoteFailure(contents.Refusal);
+        }
+
+        return contents.Refusal;
+    }
+
+    private async Task NoteFailure(Refusal refusal)
+    {
+        NotRead(Centre, refusal.Code);
         var poll = await ReadPoll() with { Failed = clock.Now() };
         await polls.Save(Centre, poll, clock.Now());
         foreach (var link in poll.IsInDoubt() ? Committed.LinksInUse(Oslo.DayOf(clock.Now())) : [])
         {
             await Sender.SetUnconfirmed(link, isUnconfirmed: true);
         }
-
-        return contents.Refusal;
     }
 
     private async Task<Outcome<CalendarContents>> ReadContents()

@@ -2,7 +2,9 @@ using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.FollowedCalendars;
 
-/// <summary>A calendar that a centre has stopped following, whose address would otherwise return with a backup.</summary>
+/// <summary>
+/// A calendar that a centre has stopped following, whose address would otherwise return with a backup.
+/// </summary>
 internal sealed class FollowedCalendarRemovals : IRemovals<FollowedCalendar, FollowedCalendarEvent>
 {
     private const string Stopped = "stopped";

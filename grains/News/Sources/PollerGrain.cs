@@ -6,7 +6,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Sources;
 
-/// <summary>Checks every few seconds which sources and calendars are due, and polls a limited number in parallel.</summary>
+/// <summary>Checks every few seconds which sources and calendars are due, and polls some at a time.</summary>
 /// <remarks>Reentrant, so that a slow round blocks no other call.</remarks>
 [GrainType("poller"), Reentrant]
 internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clock, ILogger<PollerGrain> log)

@@ -70,7 +70,7 @@ internal static class CalendarReader
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            // Ical.Net throws many types, and even Exception itself. Its messages quote the calendar, so none is logged.
+            // Ical.Net throws even plain exceptions. Their messages quote the calendar, so none is logged.
             var named = masters.FirstOrDefault() ?? blocks.First(it => !PrivateEntries.IsPrivate(it));
             var title = named.ValueOf("SUMMARY")?.Replace("\\", "", StringComparison.Ordinal);
             return new(key, EntryKind.Unreadable, EntryEvaluator.ToOneLine(title) ?? "");

@@ -181,7 +181,9 @@ internal sealed class EntryEvaluator(DateOnly today)
         return [.. dates.Values];
     }
 
-    /// <summary>A date that has moved out of the coming months still counts, because its usual day is now free.</summary>
+    /// <summary>
+    /// A date that has moved out of the coming months still counts, because its usual day is now free.
+    /// </summary>
     private bool IsComing(EntryDate date)
     {
         var isUsuallyComing = date.UsualDay >= today && date.UsualDay <= _horizon;

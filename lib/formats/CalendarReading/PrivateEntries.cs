@@ -2,7 +2,9 @@ using System.Collections.Frozen;
 
 namespace NetworkBackend.FollowedCalendars.Reading;
 
-/// <summary>Recognises private appointments: by their class, or by the title that is published in their place.</summary>
+/// <summary>
+/// Recognises private appointments: by their class, or by the title that is published in their place.
+/// </summary>
 internal static class PrivateEntries
 {
     public const string Class = "PRIVATE";

@@ -25,8 +25,8 @@ public class RememberingEveryEvent
     /// <summary>
     /// No program can cause these: days that differed are forgotten a month later, and only an upgrade converts
     /// repeats and responses. Only a restore loses a schedule, and only the desk closes a registration. Sign-in
-    /// addresses need a mail server, and a reminder to read takes days. Only a refused report asks for a review. Each
-    /// release has an example (<see cref="Text"/>).
+    /// addresses need a mail server, and a reminder to read takes days. Only a refused report asks for a review. Only
+    /// the desk follows a calendar. Each release has an example (<see cref="Text"/>).
     /// </summary>
     private static readonly string[] ofALaterDay =
     [
@@ -37,6 +37,11 @@ public class RememberingEveryEvent
         "activity.schedule_confirmed",
         "activity.registration_closed",
         "activity.review_requested",
+        "calendar.followed",
+        "calendar.stopped",
+        "calendar.item_linked",
+        "calendar.item_released",
+        "calendar.entries_declined",
         "consultation.readers_reminded",
         "consultation.response_converted",
         "person.sign_in_address_confirmed",

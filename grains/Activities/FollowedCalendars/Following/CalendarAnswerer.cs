@@ -5,7 +5,9 @@ namespace NetworkBackend.FollowedCalendars;
 /// <summary>Carries out what staff have answered in a preview.</summary>
 internal sealed class CalendarAnswerer(CalendarSender sender, CentrePlaces places, CalendarAnswers answers)
 {
-    /// <summary>The entries that are left unticked afterwards. Those that are no longer offered are forgotten.</summary>
+    /// <summary>
+    /// The entries that are left unticked afterwards. Those that are no longer offered are forgotten.
+    /// </summary>
     public IEnumerable<string> DeclinedKeys(IEnumerable<CalendarProposal> proposals) =>
         from proposal in proposals
         where proposal.IsOffer && !IsTicked(proposal) && (proposal.Row.IsDeclined || WasShown(proposal))

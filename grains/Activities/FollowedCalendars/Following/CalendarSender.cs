@@ -6,7 +6,9 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.FollowedCalendars;
 
 /// <summary>Sends what a calendar wants to a centre's offerings and activities.</summary>
-/// <remarks>Nothing can be cancelled, and each command has a new id: they all say a state, so repeating is harmless.</remarks>
+/// <remarks>
+/// Nothing can be cancelled, and each command has a new id: they all say a state, so repeating is harmless.
+/// </remarks>
 internal sealed class CalendarSender(IGrainFactory grains, OrganisationId centre, Caller by)
 {
     private const string PrivateReason = "Dette er tatt av programmet.";
@@ -16,7 +18,9 @@ internal sealed class CalendarSender(IGrainFactory grains, OrganisationId centre
 
     public static Command NewCommand(Caller caller) => new(caller, $"calendar:{Guid.NewGuid():N}", "");
 
-    /// <summary>The reading with an id for a new item. After a crash, that item is offered as an existing one.</summary>
+    /// <summary>
+    /// The reading with an id for a new item. After a crash, that item is offered as an existing one.
+    /// </summary>
     public static LinkReading WithNewItem(LinkReading reading)
     {
         var prefix = reading.Link.Shape == EntryShape.Weekly ? "off" : "act";
@@ -39,7 +43,9 @@ internal sealed class CalendarSender(IGrainFactory grains, OrganisationId centre
         return activity.Succeeded ? ProgrammeItem.Of(activity.Value) : null;
     }
 
-    /// <summary>Times that the item would refuse count as a change, so that staff see them and hear the reason.</summary>
+    /// <summary>
+    /// Times that the item would refuse count as a change, so that staff see them and hear the reason.
+    /// </summary>
     public async Task<ProgrammeComparison> Compare(LinkReading reading)
     {
         // What returns after a tick can change its times too.

@@ -76,7 +76,9 @@ internal static class Continuations
             : [];
     }
 
-    /// <summary>An appointment that has taken place is not continued: the next one with its title is asked about.</summary>
+    /// <summary>
+    /// An appointment that has taken place is not continued: the next one with its title is asked about.
+    /// </summary>
     private static IEnumerable<CalendarLink> ContinueAppointment(
         List<CalendarLink> namesakes,
         PublishedEntry entry,

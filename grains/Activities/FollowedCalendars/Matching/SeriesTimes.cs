@@ -27,7 +27,8 @@ internal static class SeriesTimes
         let title = date.Title == entry.Title ? null : date.Title
         let place = date.Place == entry.Place ? null : date.Place
         where title is not null || place is not null
-        select new DateNote(date.Day, string.Join(" · ", new[] { title, place }.OfType<string>()));
+        let text = string.Join(" · ", new[] { title, place }.OfType<string>())
+        select new DateNote(date.Day, Shorten(text));
 
     /// <summary>The coming days on which a date is cancelled, moved to or from, or has a published note.</summary>
     public static ImmutableArray<WeeklyException> ExceptionsOf(
@@ -48,6 +49,19 @@ internal static class SeriesTimes
             var note = notes[day].FirstOrDefault()?.Text;
             return new(day, Until: null, isUsual ? [] : [.. times], AsUsual: isUsual, Reason: note);
         }
+    }
+
+    /// <summary>One long note must not keep a whole series from being published.</summary>
+    private static string Shorten(string note)
+    {
+        const int MaxLength = WeeklyExceptionLimits.Reason;
+        if (note.Length <= MaxLength)
+        {
+            return note;
+        }
+
+        var end = char.IsLowSurrogate(note[MaxLength - 1]) ? MaxLength - 2 : MaxLength - 1;
+        return $"{note[..end]}…";
     }
 
     private static IEnumerable<DateOnly> ChangedDaysOf(PublishedEntry entry)

@@ -11,7 +11,9 @@ using NetworkBackend.Tests.Sources.Fetching;
 
 namespace NetworkBackend.Tests.FollowedCalendars;
 
-/// <summary>A centre in Hamar, its editor at the desk, and a server on this machine that publishes its calendar.</summary>
+/// <summary>
+/// A centre in Hamar, its editor at the desk, and a server on this machine that publishes its calendar.
+/// </summary>
 internal sealed class CalendarAtDesk(RunningGateway gateway, string centre, Visitor staff) : IAsyncDisposable
 {
     /// <summary>The part of the address that must be found nowhere.</summary>

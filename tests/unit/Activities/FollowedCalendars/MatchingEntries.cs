@@ -117,6 +117,36 @@ public class MatchingEntries
     }
 
     [Fact]
+    public void a_long_note_is_shortened_to_the_length_of_a_public_line()
+    {
+        var contents = Read(walk.Weekly(), walk.Moving(thursday, thursday, 11).At(new('a', 300)));
+
+        var week = Offers(FollowedCalendar.None, contents).Single().Row.InCalendar!.Week!;
+
+        Assert.Equal($"{new string('a', 199)}…", week.Exceptions.Single().Reason);
+    }
+
+    [Fact]
+    public void a_restore_stops_a_calendar_again_and_erases_its_address()
+    {
+        FollowedCalendarRemovals removals = new();
+        var followed = FollowedCalendar.None.With(new CalendarFollowed());
+        var stopped = followed.With(new CalendarStopped());
+        var removal = removals
+            .RemovalsIn(new(followed, followed.Stop().Events, stopped, Caller.System, today))
+            .Single();
+
+        var repeated = removals.DecideRepeatedRemoval(
+            followed,
+            removal,
+            new("calendar/k:kbt", DateTimeOffset.UnixEpoch)
+        );
+
+        Assert.IsType<CalendarStopped>(Assert.Single(repeated.Events));
+        Assert.True(Assert.Single(repeated.ExtraStatements!.Value).IsErasure);
+    }
+
+    [Fact]
     public void series_with_one_title_and_place_are_offered_as_one_group()
     {
         var elsewhere = (later with { Uid = "other" }).At("Skogen");

@@ -126,7 +126,9 @@ internal static class FollowedCalendarWords
                 $"Some rows were not saved. {reasons} The rest have been saved."];
         }
 
-        /// <summary>The messages of sources speak of news and of trying again, so most failures get a general one.</summary>
+        /// <summary>
+        /// The messages of sources speak of news and of trying again, so most failures get a general one.
+        /// </summary>
         public string DescribeCalendarFailure(Refusal refusal) => refusal.Code switch
         {
             "source.name_not_found" or "source.offline" or "source.address_not_public" => words.RefusalMessageFor(refusal),

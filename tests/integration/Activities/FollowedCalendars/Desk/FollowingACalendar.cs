@@ -1,4 +1,3 @@
-using AngleSharp.Dom;
 using NetworkBackend.Tests.Attention.Desk;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Waiting;
