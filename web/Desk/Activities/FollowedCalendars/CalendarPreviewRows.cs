@@ -80,7 +80,7 @@ internal sealed class CalendarPreviewRows(DeskContext at)
         Func<CalendarFacts, string> describe = field switch
         {
             ProgrammeField.Title => it => it.Title,
-            ProgrammeField.Place => it => it.Place ?? "–",
+            ProgrammeField.Place => it => it.Place ?? Words.NoPlaceGiven,
             ProgrammeField.Dates => DescribeSingleDates,
             ProgrammeField.State => it => it.IsOff ? Words.Cancelled : Words.GoesAhead,
             _ => DescribeTimes,

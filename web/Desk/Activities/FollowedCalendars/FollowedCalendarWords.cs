@@ -35,9 +35,9 @@ internal static class FollowedCalendarWords
             "Apple: Del kalenderen som offentleg kalender, og kopier lenkja som byrjar med webcal://.",
             "Apple: share it as a public calendar, and copy the link that starts with webcal://."];
         public string CalendarWaitsForTicks => words[
-            "Fra kalenderen. Det som står under, venter på dere.",
-            "Frå kalenderen. Det som står under, ventar på dykk.",
-            "These entries in your calendar need your review."];
+            "Fra kalenderen. Det som er endret eller mangler, står med «Ring før du kommer» til dere svarer.",
+            "Frå kalenderen. Det som er endra eller manglar, står med «Ring før du kjem» til de svarar.",
+            "From your calendar. Changed or missing entries say ‘Call before you come’ until you answer."];
         public string NothingWaitsInCalendar => words[
             "Ingenting venter på dere. Vi leser kalenderen hver halvtime.",
             "Ingenting ventar på dykk. Vi les kalenderen kvar halvtime.",
@@ -52,6 +52,7 @@ internal static class FollowedCalendarWords
             "Namn, tid og stad for det du har kryssa av, frå i dag. Nye tider og avlysingar følgjer så av seg sjølve. Notat og inviterte i kalenderen blir aldri viste.",
             "The name, time and location of what you tick, from today. New times and cancellations then follow automatically. Notes and guests are never shown."];
         public string InOwnHouse => words["I huset", "I huset", "In your building"];
+        public string NoPlaceGiven => words["Sted ikke oppgitt", "Stad ikkje oppgitt", "No location given"];
         public string GoesAhead => words["Blir noe av", "Blir noko av", "Going ahead"];
         public string NoComingDates => words["Ingen flere datoer", "Ingen fleire datoar", "No more dates"];
         public string NoDatesDiffer => words["Som vanlig", "Som vanleg", "As usual"];
