@@ -33,6 +33,7 @@ internal static partial class GrainServices
             .PostConfigure<TimeProvider>((silo, clock) => silo.SiloName = SiloLabel.GenerateName(clock.GetUtcNow()));
         services.AddSingleton(typeof(ExportedStates<,>));
         services.AddSingleton(typeof(RemovalLog<,>));
+        services.AddSingleton(typeof(EditedOutParts<,>));
         services.TryAddSingleton(ClockLimits.Default);
         services.AddSingleton<ICopiesOfTexts, UnsavedCopies>();
         services.AddSingleton<ISearchWarnings, ActivitySearchWarnings>();
@@ -49,6 +50,7 @@ internal static partial class GrainServices
         AddConcepts(services);
         AddAllRemovals(services);
         AddAllEditedTexts(services);
+        AddAllPublicParts(services);
         return services;
     }
 
@@ -73,11 +75,17 @@ internal static partial class GrainServices
     [ForEachImplementation(typeof(IEditedTexts<,>), nameof(AddEditedTexts))]
     private static partial void AddAllEditedTexts(IServiceCollection services);
 
+    [ForEachImplementation(typeof(IPublicParts<,>), nameof(AddPublicParts))]
+    private static partial void AddAllPublicParts(IServiceCollection services);
+
     private static void AddRemovals<T, TState, TEvent>(IServiceCollection services)
         where T : class, IRemovals<TState, TEvent> => services.AddSingleton<IRemovals<TState, TEvent>, T>();
 
     private static void AddEditedTexts<T, TState, TEvent>(IServiceCollection services)
         where T : class, IEditedTexts<TState, TEvent> => services.AddSingleton<IEditedTexts<TState, TEvent>, T>();
+
+    private static void AddPublicParts<T, TState, TEvent>(IServiceCollection services)
+        where T : class, IPublicParts<TState, TEvent> => services.AddSingleton<IPublicParts<TState, TEvent>, T>();
 
     private static void AddSingleton<T>(IServiceCollection services)
         where T : class => services.AddSingleton<T>();

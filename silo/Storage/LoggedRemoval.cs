@@ -1,4 +1,5 @@
 using System.Globalization;
+using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Silo.Storage;
 
@@ -11,6 +12,12 @@ internal sealed record LoggedRemoval(long SequenceNumber, string Stream, string 
     /// <summary>The second word of its line.</summary>
     public const string Kind = "removal";
 
+    /// <summary>
+    /// The second word for an <see cref="EditedOut"/>. Releases before 0.15.0 must not read such a line: they remove a
+    /// page for any step of it.
+    /// </summary>
+    public const string EditKind = "edit";
+
     private const string Taken = "taken";
     private const string Reversed = "reversed";
 
@@ -18,15 +25,17 @@ internal sealed record LoggedRemoval(long SequenceNumber, string Stream, string 
     public string LogLine =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{SequenceNumber} {Kind} {Stream} {RemovalStep} {(IsReversed ? Reversed : Taken)}"
+            $"{SequenceNumber} {LineKind} {Stream} {RemovalStep} {(IsReversed ? Reversed : Taken)}"
         );
+
+    private string LineKind => EditedOut.From(Removal.Parse(RemovalStep)) is null ? Kind : EditKind;
 
     public static LoggedRemoval Of(IRow row) =>
         new(row.Long("number"), row.Text("stream"), row.Text("step"), row.Bool("reversed"));
 
     public static LoggedRemoval? Parse(string line)
     {
-        if (line.Split(' ') is not [var digits, Kind, var stream, var step, (Taken or Reversed) and var state])
+        if (line.Split(' ') is not [var digits, Kind or EditKind, var stream, var step, (Taken or Reversed) and var state])
         {
             return null;
         }

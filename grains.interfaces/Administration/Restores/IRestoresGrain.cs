@@ -19,6 +19,21 @@ public interface IRestoresGrain : IGrainWithStringKey
     [Alias("answer")]
     Task<Refusal?> Answer(Caller by, OrganisationId organisation, string type, CancellationToken cancellation);
 
+    /// <summary>Makes a hidden text or attachment public again. For the editors who have the task about it.</summary>
+    /// <param name="command">Its id and caller.</param>
+    /// <param name="organisation">The organisation that has the task.</param>
+    /// <param name="id">The <see cref="HiddenNote.Id"/>.</param>
+    /// <param name="correctedText">Its text from now on; null for a part that cannot be corrected.</param>
+    /// <param name="cancellation">Stops waiting.</param>
+    [Alias("show-again")]
+    Task<Refusal?> ShowAgain(
+        Command command,
+        OrganisationId organisation,
+        string id,
+        string? correctedText,
+        CancellationToken cancellation
+    );
+
     /// <summary>
     /// Returns the steps that the last restore has repeated, in their order. Empty for others than operators.
     /// </summary>

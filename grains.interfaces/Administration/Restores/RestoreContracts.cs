@@ -1,4 +1,7 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Files;
+using NetworkBackend.Journals;
+using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Restores;
 
@@ -14,14 +17,24 @@ public sealed partial record LostPeriod(DateTimeOffset From, DateTimeOffset Unti
 /// <param name="Page">Its address within the organisation's desk.</param>
 /// <param name="Registration">The participant whose contact detail or link was removed.</param>
 /// <param name="Activity">The activity of that participant.</param>
+/// <param name="Hidden">What the restore has hidden; null if it has erased the field, and for readers.</param>
 [GenerateSerializer, Immutable, Alias("restore-note")]
 public sealed partial record RestoreNote(
     string Type,
     string Title,
     string Page,
     RegistrationId? Registration = null,
-    ActivityId? Activity = null
+    ActivityId? Activity = null,
+    HiddenNote? Hidden = null
 );
+
+/// <summary>What staff need to decide about a hidden text or attachment.</summary>
+/// <param name="Id">Names it in <see cref="IRestoresGrain.ShowAgain"/>.</param>
+/// <param name="Part">What is hidden.</param>
+/// <param name="Picture">The picture, if it is one.</param>
+/// <param name="File">The file, if it is one.</param>
+[GenerateSerializer, Immutable, Alias("hidden-note")]
+public sealed partial record HiddenNote(string Id, HiddenPart Part, ShownPicture? Picture, AttachedFile? File);
 
 /// <summary>A step that the last restore has repeated.</summary>
 /// <param name="What">The kind of step, in words.</param>
@@ -37,7 +50,7 @@ public static class RestoreTaskTypes
     /// <summary>Enter again the changes that a restore from a backup has lost.</summary>
     public const string Check = "restore.check";
 
-    /// <summary>Fill in the fields that a restore has emptied.</summary>
+    /// <summary>Check the texts and attachments that a restore has hidden or emptied.</summary>
     public const string Texts = "restore.texts";
 
     /// <summary>Ask participants for contact details that were removed, or give them a new link.</summary>

@@ -321,9 +321,9 @@ public sealed class TaskPhrases(string language)
             "Endringar har gått tapt. Sjekk tider, påmeldingar og saker",
             "Recent changes were lost. Check your times, sign-ups and updates"],
         RestoreTaskTypes.Texts => this[
-            "Noen tekster har gått tapt. Skriv dem på nytt",
-            "Nokre tekstar har gått tapt. Skriv dei på nytt",
-            "Some text was lost and needs to be re-entered"],
+            "Tekst, bilder eller filer er tatt bort. Se over dem",
+            "Tekst, bilete eller filer er tekne bort. Sjå over dei",
+            "Check the text, photos and files that were taken down"],
         RestoreTaskTypes.ErasedWords => this[
             "Et navn som dere slettet, kan være tilbake. Les saken, og slett teksten",
             "Eit namn som de sletta, kan vere tilbake. Les saka, og slett teksten",

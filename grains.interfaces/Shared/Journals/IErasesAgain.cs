@@ -28,4 +28,29 @@ public interface IErasesAgain : IGrainWithStringKey
     /// <returns>True if the command has changed something.</returns>
     [Alias("remove-again")]
     Task<bool> RemoveAgain(Command command, [Verbatim] string removal, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns a part that a restore has hidden; null if it is no longer hidden. Whoever calls this has checked that
+    /// the reader has a task about it.
+    /// </summary>
+    /// <param name="key">The part's key.</param>
+    /// <param name="version">The last version of the item that showed it.</param>
+    /// <param name="cancellation">Stops waiting.</param>
+    [Alias("find-hidden-part")]
+    Task<HiddenPart?> FindHiddenPart(string key, long version, CancellationToken cancellation);
+
+    /// <summary>Puts such a part back. Refused as stale if somebody has written it meanwhile.</summary>
+    /// <param name="command">Its id and caller, who has a task about the part.</param>
+    /// <param name="key">The part's key.</param>
+    /// <param name="version">The last version of the item that showed it.</param>
+    /// <param name="correctedText">Its text from now on; null for a part that cannot be corrected.</param>
+    /// <param name="cancellation">Stops waiting.</param>
+    [Alias("show-hidden-part")]
+    Task<Refusal?> ShowHiddenPart(
+        Command command,
+        string key,
+        long version,
+        string? correctedText,
+        CancellationToken cancellation
+    );
 }

@@ -179,7 +179,12 @@ internal static class RestoreStepWording
             ],
             "ended" => say["Avsluttede tilbud", "Avslutta tilbod", "Ended offerings"],
             "paused" => say["Tilbud som har pause", "Tilbod som har pause", "Paused offerings"],
-            "words-removed" => say["Tømte felt", "Tømde felt", "Cleared fields"],
+            "edited-out" or "edited-out-at-source" => say[
+                "Skjulte tekster, bilder og filer",
+                "Skjulte tekstar, bilete og filer",
+                "Hidden text, photos and files"
+            ],
+            "words-removed" or "description-edited" => say["Tømte felt", "Tømde felt", "Cleared fields"],
             "text-erased" or "versions-erased" => say["Slettede tekster", "Sletta tekstar", "Erased text"],
             "person-erased" => say["Slettede kolleger", "Sletta kollegaer", "Erased colleagues"],
             "registration-erased" => say["Slettede deltakere", "Sletta deltakarar", "Erased participants"],

@@ -2,6 +2,7 @@ using System.Globalization;
 using NetworkBackend.Attention;
 using NetworkBackend.Keys;
 using NetworkBackend.Offerings;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
@@ -31,15 +32,23 @@ internal sealed record RestoredItem(
 internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) : ISingleton
 {
     /// <summary>Null if the item is gone, or hidden from the caller.</summary>
-    public async Task<RestoredItem?> Find(Caller by, string stream, PhraseSelector say, CancellationToken cancellation)
-    {
-        var id = GrainAccess.IdOfStream(stream);
-        return stream.Split('/')[0] switch
+    public Task<RestoredItem?> Find(Caller by, string stream, PhraseSelector say, CancellationToken cancellation) =>
+        Find(by, stream.Split('/')[0], GrainAccess.IdOfStream(stream), say, cancellation);
+
+    private async Task<RestoredItem?> Find(
+        Caller by,
+        string grainType,
+        string id,
+        PhraseSelector say,
+        CancellationToken cancellation
+    )
+    => grainType switch
         {
             "update" or "recommendations" => await FindUpdate(by, id, cancellation),
             "activity" or "proceedings" or "evaluation" => await FindActivity(by, id, cancellation),
             "offering" => await FindOffering(id, cancellation),
             "consultation" => await FindConsultation(by, id, cancellation),
+            "picture" => await FindItemWithPicture(by, id, say, cancellation),
             "page" => await FindPage(id, cancellation),
             "source" => await FindSource(by, id, cancellation),
             "webhook" => await FindWebhook(by, id, cancellation),
@@ -68,7 +77,6 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             "help-words" => new(say["Hjelpeord", "Help words"], DeskPath: "hjelpeord"),
             _ => null,
         };
-    }
 
     /// <summary>
     /// What a step is about within its item; null if that means nothing to people. Participants are never named.
@@ -101,6 +109,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
                 step.SubjectParts.Distinct().Select(it => FormatDay(it, say))
             ),
             "delayed" or "time-cancelled" => MailDates.FormatTime(step.TimeInSubjectPart(0), say),
+            _ when EditedOut.From(step) is { } edit => RestoreWording.FieldName(edit.Key, say),
             "words-removed" => RestoreWording.FieldName(step.AffectedIdsOrDates, say),
             _ => null,
         };
@@ -181,7 +190,23 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
     private async Task<RestoredItem?> FindConsultation(Caller by, string id, CancellationToken cancellation)
     {
         var consultation = (await grains.Consultation(new(id)).Get(by, cancellation)).Value;
-        return consultation is null ? null : new(consultation.Profile.Title);
+        return consultation is null ? null : new(consultation.Profile.Title, DeskPath: $"svar/{id}");
+    }
+
+    /// <summary>A picture has no page of its own, so it is named after an item that shows it.</summary>
+    private async Task<RestoredItem?> FindItemWithPicture(
+        Caller by,
+        string id,
+        PhraseSelector say,
+        CancellationToken cancellation
+    )
+    {
+        if (await PictureUses.ListUses(readModel, new PictureId(id), cancellation) is not [var use, ..])
+        {
+            return null;
+        }
+
+        return await Find(by, use.GrainType, use.Id, say, cancellation);
     }
 
     private async Task<RestoredItem?> FindPage(string id, CancellationToken cancellation)

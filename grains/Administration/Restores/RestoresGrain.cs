@@ -1,5 +1,8 @@
+using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
+using NetworkBackend.Files;
+using NetworkBackend.Journals;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
@@ -29,15 +32,9 @@ internal sealed class RestoresGrain(
             return [];
         }
 
-        var shared = await RestoreTaskOwnerKey(organisation, cancellation);
-        var rows = await readModel.Query(
-            $"SELECT type, stream, detail FROM restore_task WHERE organisation IN ({organisation.Value}, {shared}) ORDER BY stream, detail",
-            row => (Type: row.Text("type"), Stream: row.Text("stream"), Detail: row.Text("detail")),
-            cancellation
-        );
         PhraseSelector say = new(language);
         List<RestoreNote?> notes = [];
-        foreach (var (type, stream, detail) in rows)
+        foreach (var (type, stream, detail) in await ReadTasks(organisation, cancellation))
         {
             notes.Add(
                 type switch
@@ -46,6 +43,13 @@ internal sealed class RestoresGrain(
                         type,
                         RestoreWording.LostPeriodTitle(lost, say),
                         RestoreTaskTypes.Page
+                    ),
+                    RestoreTaskTypes.Texts when HiddenPartKey.Parse(detail) is { } part => await HiddenPartNote(
+                        by,
+                        stream,
+                        part,
+                        say,
+                        cancellation
                     ),
                     RestoreTaskTypes.Texts => await EmptiedFieldNote(by, stream, detail, say, cancellation),
                     RestoreTaskTypes.ErasedWords => await CreateErasedWordsNote(by, stream, say, cancellation),
@@ -82,6 +86,31 @@ internal sealed class RestoresGrain(
         return null;
     }
 
+    public async Task<Refusal?> ShowAgain(
+        Command command,
+        OrganisationId organisation,
+        string id,
+        string? correctedText,
+        CancellationToken cancellation
+    )
+    {
+        if (!command.By.MayEditFor(organisation))
+        {
+            return CommonRefusals.NotAnEditor;
+        }
+
+        foreach (var (_, stream, detail) in await ReadTasks(organisation, cancellation))
+        {
+            if (HiddenPartKey.Parse(detail) is { } part && HiddenNoteId(stream, part) == id)
+            {
+                return await Item(stream).ShowHiddenPart(command, part.Key, part.Version, correctedText, cancellation);
+            }
+        }
+
+        // A colleague has ended the task.
+        return CommonRefusals.StaleVersion(0);
+    }
+
     public async Task<ImmutableArray<RepeatedStep>> Repeated(Caller by, string language, CancellationToken cancellation)
     {
         if (!by.IsOperator)
@@ -109,6 +138,24 @@ internal sealed class RestoresGrain(
         }
 
         return [.. steps];
+    }
+
+    private static string HiddenNoteId(string stream, HiddenPartKey part) => $"{stream}/{part.TaskDetail}";
+
+    private IErasesAgain Item(string stream) =>
+        GrainFactory.GetGrain<IErasesAgain>(GrainId.Parse(stream, CultureInfo.InvariantCulture));
+
+    private async Task<ImmutableArray<(string Type, string Stream, string Detail)>> ReadTasks(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
+    {
+        var shared = await RestoreTaskOwnerKey(organisation, cancellation);
+        return await readModel.Query(
+            $"SELECT type, stream, detail FROM restore_task WHERE organisation IN ({organisation.Value}, {shared}) ORDER BY stream, detail",
+            row => (row.Text("type"), row.Text("stream"), row.Text("detail")),
+            cancellation
+        );
     }
 
     /// <summary>
@@ -150,6 +197,34 @@ internal sealed class RestoresGrain(
         var day = MailDates.FormatDay(update.Published ?? update.Created, say);
         var name = $"{RestoreWording.DatedItemLabel("update", say)} {day}";
         return new(RestoreTaskTypes.ErasedWords, name, $"saker/{update.Id}");
+    }
+
+    /// <summary>Null once the part is no longer hidden, and for an attachment that has been erased.</summary>
+    private async Task<RestoreNote?> HiddenPartNote(
+        Caller by,
+        string stream,
+        HiddenPartKey key,
+        PhraseSelector say,
+        CancellationToken cancellation
+    )
+    {
+        if (await Item(stream).FindHiddenPart(key.Key, key.Version, cancellation) is not { } part)
+        {
+            return null;
+        }
+
+        var pictures = part.Picture is { } picture ? await GrainFactory.PictureQueries.Find([picture], cancellation) : [];
+        var files = part.File is { } file ? await FileTables.Find(readModel, [file], cancellation) : [];
+        var isAttachment = part.Picture is not null || part.File is not null;
+        if (isAttachment && pictures.IsEmpty && files.IsEmpty)
+        {
+            return null;
+        }
+
+        // Only editors read earlier versions.
+        HiddenNote hidden = new(HiddenNoteId(stream, key), part, pictures.FirstOrDefault(), files.FirstOrDefault());
+        var note = await EmptiedFieldNote(by, stream, key.Key, say, cancellation);
+        return note is null || by.Role == Role.Reader ? note : note with { Hidden = hidden };
     }
 
     /// <summary>Null if the item has ended or is gone, so that nobody needs the text.</summary>

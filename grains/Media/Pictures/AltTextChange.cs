@@ -86,6 +86,7 @@ internal sealed class AltTextChange
                 [
                     .. decision.ExtraStatements ?? [],
                     StoredPictures.SetAltTextStatement(storedPicture.Picture.Id, alt),
+                    .. PictureRemovals.LogStatements($"{grain.GetGrainId()}", storedPicture.Picture.Caption.Alt, alt, now),
                     OutboxCall.EnqueueStatement(grain, now),
                 ],
             };

@@ -11,5 +11,5 @@ internal sealed class PageRemovals : IRemovals<EditablePage, PageEvent>
         Removal.ForFlagChange(Removed, transition.Before.Texts.IsEmpty, transition.After.Texts.IsEmpty);
 
     public Decision<PageEvent> DecideRepeatedRemoval(EditablePage state, Removal removal, RemovalContext context) =>
-        state.Exists ? new PageRemoved() : Decision.AlreadySo;
+        removal.ActionCode == Removed && state.Exists ? new PageRemoved() : Decision.AlreadySo;
 }

@@ -40,6 +40,9 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     private RemovalLog<TState, TEvent> RemovalLog =>
         field ??= ServiceProvider.GetRequiredService<RemovalLog<TState, TEvent>>();
 
+    private EditedOutParts<TState, TEvent> EditedOutParts =>
+        ServiceProvider.GetRequiredService<EditedOutParts<TState, TEvent>>();
+
     public async Task EraseAgain(
         Command command,
         ImmutableArray<string> hashes,
@@ -79,6 +82,28 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         }
 
         return outcome.Position > 0;
+    }
+
+    public async Task<HiddenPart?> FindHiddenPart(string key, long version, CancellationToken cancellation)
+    {
+        await journal.WaitForCommitsInFlight(cancellation);
+        return await EditedOutParts.FindHidden(journal, new HiddenPartKey(key, version), cancellation);
+    }
+
+    public async Task<Refusal?> ShowHiddenPart(
+        Command command,
+        string key,
+        long version,
+        string? correctedText,
+        CancellationToken cancellation
+    )
+    {
+        await journal.WaitForCommitsInFlight(cancellation);
+        var conditional = command with { Expected = journal.LastCommit.Version };
+        HiddenPartKey part = new(key, version);
+        var plan = await EditedOutParts.PlanShowing(journal, part, correctedText, cancellation);
+        var outcome = await Record(conditional, _ => plan.Decision, plan.Extras, cancellation);
+        return outcome.Refusal;
     }
 
     async Task<CurrentTexts> IHasCurrentTexts.LoadCurrentTexts()

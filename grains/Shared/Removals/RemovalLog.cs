@@ -15,6 +15,7 @@ internal sealed class RemovalLog<TState, TEvent>(
     IAggregateDefinition<TState, TEvent> definition,
     IEventStore store,
     IReadModel readModel,
+    EditedOutParts<TState, TEvent> parts,
     TimeProvider clock,
     IRemovals<TState, TEvent>? removals = null,
     IEditedTexts<TState, TEvent>? edited = null
@@ -61,7 +62,8 @@ internal sealed class RemovalLog<TState, TEvent>(
             };
         }
 
-        return (removals is null && stepsOfEdit is null ? decide : Decide, extras);
+        var logEditedOut = await parts.PrepareLogging(journal, command, extras.Texts, cancellation);
+        return (removals is null && stepsOfEdit is null && logEditedOut is null ? decide : Decide, extras);
 
         Decision<TEvent> Decide(TState before)
         {
@@ -75,11 +77,22 @@ internal sealed class RemovalLog<TState, TEvent>(
             var steps = removals?.RemovalsIn(
                 new Transition<TState, TEvent>(before, decision.Events, after, command.By, Today)
             ) ?? [];
-            var rows = steps
-                .Concat(stepsOfEdit?.Invoke(after) ?? [])
-                .Select(it => RemovalRows.LogRemovalStatement(journal.Stream, it, clock.Now()));
-            return decision with { ExtraStatements = [.. decision.ExtraStatements ?? [], .. rows] };
+
+            // Steps are repeated in this order. What the edit erases must not be kept as a hidden text, and an imported
+            // picture that staff removed must not be hidden as if its source had.
+            return decision with
+            {
+                ExtraStatements =
+                [
+                    .. decision.ExtraStatements ?? [],
+                    .. (stepsOfEdit?.Invoke(after) ?? []).Select(LogStatement),
+                    .. logEditedOut?.Invoke(before, decision.Events) ?? [],
+                    .. steps.Select(LogStatement),
+                ],
+            };
         }
+
+        Statement LogStatement(Removal step) => RemovalRows.LogRemovalStatement(journal.Stream, step, clock.Now());
     }
 
     /// <summary>
@@ -91,6 +104,11 @@ internal sealed class RemovalLog<TState, TEvent>(
         CancellationToken cancellation
     )
     {
+        if (EditedOut.From(removal) is { } edit)
+        {
+            return await parts.PlanHiding(journal, edit, cancellation);
+        }
+
         var stream = journal.Stream;
         var state = journal.LastCommit.State;
         RemovalContext context = new(stream, clock.Now());

@@ -19,6 +19,7 @@ public class EventsInARestore
         network: changed
         offering: written moved host_answered network_removed
         page: removed
+        picture: described
         person: authority_granted authority_revoked identity_unlinked sign_in_address_confirmed sign_in_address_revoked
         person: sign_ins_ended signed_out_everywhere
         source: stopped removed
@@ -43,7 +44,10 @@ public class EventsInARestore
         update: redacted
         """;
 
-    /// <summary>People enter these again, or the server derives them from what is repeated.</summary>
+    /// <summary>
+    /// People enter these again, or the server derives them from what is repeated. An edit of a public text also needs
+    /// <c>IPublicParts</c> or <c>IEditedTexts</c>, so that the words which it removes do not return.
+    /// </summary>
     private const string Lost = """
         activity: counted schedule_lost schedule_confirmed organisations_named organisers_told registration_closed
         activity: proposed organisers_invited organiser_accepted dates_offered dates_answered confirmed opened
@@ -73,7 +77,7 @@ public class EventsInARestore
         offering: checked host_named counted tidied removal_seen sent doubted
         page: written
         person: registered identity_linked corrected
-        picture: stored described
+        picture: stored
         proceedings: written agreed
         recommendations: changed answered seen
         request: person_searched data_shown data_erased

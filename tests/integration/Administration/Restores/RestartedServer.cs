@@ -102,6 +102,16 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         await Begin(isRestored: true);
     }
 
+    /// <summary>Starts as a release that the database has not met, with this <c>erased.log</c>.</summary>
+    public async Task Upgrade(string erasures)
+    {
+        var forget = Statement.Of($"DELETE FROM installation WHERE name = {SkippedRemovals.CheckedBy}");
+        await Service<IEventStore>().Write([forget], Clock.GetUtcNow(), default);
+        await Stop();
+        await File.WriteAllTextAsync(LogFile, erasures);
+        await Begin(isRestored: false);
+    }
+
     public async Task Restart(TimeSpan later)
     {
         await Stop();
@@ -118,9 +128,10 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
             reply = await Send(IfMatch.Any);
         }
 
-        if (reply.Status == 412)
+        if (reply.Status is 412 or 428)
         {
-            reply = await Send(("If-None-Match", "*"));
+            var current = await Gateway.Operator.Get(path);
+            reply = await Send(current is { Status: 200, Tag: { } tag } ? ("If-Match", tag) : ("If-None-Match", "*"));
         }
 
         Assert.True(reply.Status < 300, $"{method} {path}: {Encoding.UTF8.GetString(reply.Body)}");

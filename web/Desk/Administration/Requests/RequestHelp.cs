@@ -42,9 +42,9 @@ internal static class RequestHelp
                     $"Søk, vel **{words.ShowEverything}**, og så **{words.EraseAll}**. Det slettar påmeldingar og tilgang for godt.",
                     $"Search for the person, choose **{words.ShowEverything}**, then **{words.EraseAll}**. This permanently erases their sign-ups and account."],
                 words[
-                    $"Åpne hvert treff under **{words.TextsHeading}**. Fjern navnet, og kryss av for **{words.EraseOld}**. Uten krysset står navnet igjen i en tidligere versjon, som kan bli offentlig hvis en sikkerhetskopi blir lagt tilbake.",
-                    $"Opne kvart treff under **{words.TextsHeading}**. Fjern namnet, og kryss av for **{words.EraseOld}**. Utan krysset står namnet att i ein tidlegare versjon, som kan bli offentleg om ein tryggingskopi blir lagd tilbake.",
-                    $"Open each result under **{words.TextsHeading}**. Remove the name and tick **{words.EraseOld}**, or it will remain in an earlier version, which could become public if a backup is restored."],
+                    $"Åpne hvert treff under **{words.TextsHeading}**. Fjern navnet, og kryss av for **{words.EraseOld}**. Uten krysset står navnet igjen i en tidligere versjon, som kollegene dine kan lese.",
+                    $"Opne kvart treff under **{words.TextsHeading}**. Fjern namnet, og kryss av for **{words.EraseOld}**. Utan krysset står namnet att i ein tidlegare versjon, som kollegaene dine kan lese.",
+                    $"Open each result under **{words.TextsHeading}**. Remove the name and tick **{words.EraseOld}**, or it will remain in an earlier version, which your colleagues can read."],
                 words[
                     "Er saken hentet fra nettstedet deres, må navnet bort der også, både i teksten og i adressen.",
                     "Er saka henta frå nettstaden dykkar, må namnet bort der òg, både i teksten og i adressa.",

@@ -11,6 +11,9 @@ internal static class RestoreMessages
         "Klokka viser ei anna tid no. Sjå på henne ein gong til.",
         "The clock has changed again. Check the new time.");
 
+    public static DeskMessage ShownAgain { get; } =
+        new("vist-igjen-ok", "Det vises på nettstedet igjen.", "Det blir vist på nettstaden att.", "It is back on the site.");
+
     public static DeskMessage Checked { get; } =
         new("sjekket-ok", "Oppgaven er merket som gjort.", "Oppgåva er merkt som gjord.", "Task marked as done.");
 }

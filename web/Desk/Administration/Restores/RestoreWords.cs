@@ -34,9 +34,23 @@ internal static class RestoreWords
             "Reminders will ask participants to call first until you have finished checking, for up to a week."];
         public string RestoreIsChecked => words["Vi har sjekket", "Vi har sjekka", "Mark as checked"];
         public string EmptiedFieldsLead => words[
-            "Noen fjernet ord fra disse feltene etter at kopien ble tatt. Det kan ha vært et navn, så feltene er tømt.",
-            "Nokon fjerna ord frå desse felta etter at kopien vart teken. Det kan ha vore eit namn, så felta er tømde.",
-            "These fields were cleared because text was removed from them after the backup was made, and it may have included a name."];
+            "Noen fjernet ord, bilder eller filer her etter at kopien ble tatt. Det kan ha vært noen som ba om det, så dette vises ikke nå. Ta bort det som ikke skal stå, før du viser noe igjen. Mangler knappen, så åpne lenken og skriv teksten på nytt.",
+            "Nokon fjerna ord, bilete eller filer her etter at kopien vart teken. Det kan ha vore nokon som bad om det, så dette blir ikkje vist no. Ta bort det som ikkje skal stå, før du viser noko att. Manglar knappen, så opne lenka og skriv teksten på nytt.",
+            "Words, photos or files were removed here after the backup was made, perhaps at someone's request, so these are off the site for now. Take out anything that should not be public before you show it again. If there is no button, follow the link and re-enter the text."];
+        public string HiddenText => words["Skjult tekst", "Skjult tekst", "Hidden text"];
+        public string ShowHiddenPartAgain => words["Vis på nettstedet igjen", "Vis på nettstaden att", "Show on the site again"];
+        public string RestStaysHidden => words[
+            "Det du ikke har vist igjen eller skrevet på nytt, blir borte fra nettstedet.",
+            "Det du ikkje har vist att eller skrive på nytt, blir borte frå nettstaden.",
+            "Anything you have not shown again or re-entered stays off the site."];
+        public string HiddenTextIsEmpty => words[
+            "Teksten er tom, så den er fortsatt skjult. Skriv det som skal vises.",
+            "Teksten er tom, så han er framleis skjult. Skriv det som skal visast.",
+            "The text is empty, so it is still hidden. Enter what should be shown."];
+        public string HiddenPartHasChanged => words[
+            "Noen andre har endret dette i mellomtiden, så ingenting er lagret. Se hvordan det står nå.",
+            "Nokon andre har endra dette i mellomtida, så ingenting er lagra. Sjå korleis det står no.",
+            "Someone else has changed this in the meantime, so nothing was saved. Check how it looks now."];
         public string ErasedWordsLead => words[
             "Ord som dere slettet, kan ha kommet tilbake fra nettsiden deres ved en teknisk feil. Saken er tatt bort fra dette nettstedet, men teksten er fortsatt lagret her.",
             "Ord som de sletta, kan ha kome tilbake frå nettsida dykkar ved ein teknisk feil. Saka er teken bort frå denne nettstaden, men teksten er framleis lagra her.",
@@ -53,7 +67,7 @@ internal static class RestoreWords
             "Når du lagrer, ser alle saken på nettstedet igjen.",
             "Når du lagrar, ser alle saka på nettstaden att.",
             "When you save, the update will appear on the site again."];
-        public string FieldsAreRewritten => words["Tekstene er i orden", "Tekstane er i orden", "Mark text as checked"];
+        public string FieldsAreRewritten => words["Vi har sett over alt", "Vi har sett over alt", "Mark all as checked"];
         public string RemovedContactsLead => words[
             "Disse fikk ny e-postadresse, nytt nummer eller ny lenke etter at kopien ble tatt. Det gamle er fjernet. Legg inn det som mangler, og gi dem en ny lenke.",
             "Desse fekk ny e-postadresse, nytt nummer eller ny lenke etter at kopien vart teken. Det gamle er fjerna. Legg inn det som manglar, og gi dei ei ny lenke.",

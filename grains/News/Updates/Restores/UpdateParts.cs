@@ -1,0 +1,153 @@
+using NetworkBackend.Files;
+using NetworkBackend.Shared.Removals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>The texts, pictures, captions, files, byline and links of an update.</summary>
+internal sealed class UpdateParts : IPublicParts<Update, UpdateEvent>
+{
+    public bool IsPublic(Update state) =>
+        (state.Published ?? state.PublishAt) is not null
+        && state is { State: not UpdateState.Merged, IsPermanentlyWithdrawn: false };
+
+    public bool IsPublicEdit(UpdateEvent change) => change is UpdateEdited or UpdateRevised;
+
+    public bool IsAtSource(UpdateEvent change) =>
+        change is UpdateEdited { AtSource: true } or UpdateRevised { AtSource: true };
+
+    public IEnumerable<string> TextHashesOf(Update state) => state.Hashes.StoredTextHashes();
+
+    public IEnumerable<PublicPart<Update, UpdateEvent>> PartsOf(
+        Update state,
+        ImmutableDictionary<string, StoredText> texts
+    ) =>
+        [
+            .. PublicParts.ForLanguages(state, texts, it => it.Hashes.Texts, TextsEvent),
+            .. state.Hashes.Pictures().Index().SelectMany(it => PartsOfPicture(it.Index, it.Item, texts)),
+            .. PartsOfAttachments(AttachmentsOf(state, texts)),
+        ];
+
+    public IEnumerable<Statement> TaskStatements(Update state, string stream, HiddenPartKey part) =>
+        [part.TaskStatement(state.Owner, stream)];
+
+    private static IEnumerable<PublicPart<Update, UpdateEvent>> PartsOfPicture(
+        int place,
+        PictureHash picture,
+        ImmutableDictionary<string, StoredText> texts
+    )
+    {
+        var shown = GalleryTexts.ReadPicture(picture.Id, texts.GetValueOrDefault(picture.Hash ?? "")?.Body);
+        var caption = string.Join('\n', new[] { shown.Caption, shown.Credit }.OfType<string>());
+        var uncaptioned = picture with { Hash = null };
+
+        // The caption comes first, so that it is hidden on its own, and never returns unread with its picture.
+        return
+        [
+            new($"caption,{picture.Id}", caption, WriteCaption),
+            new($"{PublicParts.Picture},{picture.Id}", picture.Id.Value, WritePicture) { Picture = picture.Id },
+        ];
+
+        PartChange<UpdateEvent>? WritePicture(PartWrite<Update> write)
+        {
+            var current = write.State.Hashes.Pictures();
+            var pictures = PublicParts.WithOrWithout(current, write.IsHiding, place, uncaptioned, it => it.Id == picture.Id);
+            return pictures.Length > UpdatePicture.Most ? null : PicturesChange(write, pictures);
+        }
+
+        PartChange<UpdateEvent>? WriteCaption(PartWrite<Update> write)
+        {
+            var current = write.State.Hashes.Pictures();
+            var written = write.IsHiding ? uncaptioned : picture;
+            var pictures = current.Select(it => it.Id == picture.Id ? written : it);
+            return current.Any(it => it.Id == picture.Id) ? PicturesChange(write, [.. pictures]) : null;
+        }
+    }
+
+    private static IEnumerable<PublicPart<Update, UpdateEvent>> PartsOfAttachments(Attachments attachments)
+    {
+        foreach (var (place, file) in attachments.Files.Index())
+        {
+            yield return new($"{PublicParts.File},{file.Id}", file.Id.Value, it => WriteFile(it, place, file))
+            {
+                File = file.Id,
+            };
+        }
+
+        yield return new("byline", attachments.Byline ?? "", WriteByline) { EditableAs = UpdateContentFields.Byline };
+        yield return new("originalUrl", attachments.OriginalUrl ?? "", WriteOriginalUrl);
+        yield return new("media", string.Join('\n', attachments.Media.Select(it => it.Url)), WriteMedia);
+
+        PartChange<UpdateEvent> WriteMedia(PartWrite<Update> write) =>
+            AttachmentsChange(write, it => it with { Media = write.IsHiding ? [] : attachments.Media });
+    }
+
+    private static PartChange<UpdateEvent> WriteByline(PartWrite<Update> write) =>
+        AttachmentsChange(write, it => it with { Byline = write.Text });
+
+    private static PartChange<UpdateEvent>? WriteOriginalUrl(PartWrite<Update> write) =>
+        write is { IsHiding: false, State.IsLinkErased: true }
+            ? null
+            : AttachmentsChange(write, it => it with { OriginalUrl = write.Text });
+
+    /// <summary>A file cannot return beside another version of itself.</summary>
+    private static PartChange<UpdateEvent>? WriteFile(PartWrite<Update> write, int place, AttachedFile file)
+    {
+        var current = AttachmentsOf(write.State, write.Texts).Files;
+        if (!write.IsHiding && current.Any(it => it.Address == file.Address))
+        {
+            return null;
+        }
+
+        var files = PublicParts.WithOrWithout(current, write.IsHiding, place, file, it => it.Id == file.Id);
+        return AttachmentsChange(write, it => it with { Files = files });
+    }
+
+    private static Attachments AttachmentsOf(Update update, ImmutableDictionary<string, StoredText> texts) =>
+        Attachments.Of(texts.GetValueOrDefault(update.Hashes.Attached ?? "")?.Body);
+
+    private static PartChange<UpdateEvent> AttachmentsChange(
+        PartWrite<Update> write,
+        Func<Attachments, Attachments> change
+    )
+    {
+        var attachments = change(AttachmentsOf(write.State, write.Texts));
+        UpdateContent content = new(Texts: [], Topics: [], Tags: [], Networks: [])
+        {
+            Files = attachments.Files,
+            Media = attachments.Media,
+            OriginalUrl = attachments.OriginalUrl,
+            Byline = attachments.Byline,
+        };
+        var (attached, texts) = UpdateTexts.ToHashesAndTexts(content);
+        var hashes = write.State.Hashes with { Files = attached.Files, Attached = attached.Attached };
+        return new(ContentEvent(write, hashes), texts);
+    }
+
+    private static PartChange<UpdateEvent> PicturesChange(
+        PartWrite<Update> write,
+        ImmutableArray<PictureHash> pictures
+    ) => new(ContentEvent(write, write.State.Hashes.WithPictures(pictures)));
+
+    private static UpdateEvent TextsEvent(PartWrite<Update> write, ImmutableArray<TextHash> texts) =>
+        ContentEvent(write, write.State.Hashes with { Texts = texts });
+
+    /// <summary>
+    /// Like the lost edit: after one by staff the website no longer writes the update, and after its own it still does.
+    /// </summary>
+    private static UpdateEvent ContentEvent(PartWrite<Update> write, ContentHashes hashes)
+    {
+        var update = write.State;
+
+        // Without an origin, the event would make a text that staff have edited the source's own.
+        var origin = update.ImportOrigin is { } from && update.Hashes.Texts.SequenceEqual([from.Said])
+            ? null
+            : update.ImportOrigin;
+        return update.CreateContentEvent(hashes, write.Now) switch
+        {
+            UpdateRevised revised when write.IsAtSource => revised with { AtSource = true, Imported = origin },
+            UpdateEdited edited when write.IsAtSource => edited with { AtSource = true, Imported = origin },
+            var byStaff => byStaff,
+        };
+    }
+}
