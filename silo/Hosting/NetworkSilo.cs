@@ -183,6 +183,7 @@ public static class NetworkSilo
             .AddSingleton<DemoLeader>()
             .AddSingleton<RepeatedErasures>()
             .AddSingleton<RepeatedRemovals>()
+            .AddSingleton<SkippedRemovals>()
             .AddSingleton<FirstStart>();
         builder
             .Services.AddHostedService<DatabaseLockWatchdog>()

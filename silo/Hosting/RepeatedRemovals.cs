@@ -19,29 +19,33 @@ internal sealed partial class RepeatedRemovals(
     IReadModel readModel,
     IEventStore store,
     RestoreMail mail,
+    SkippedRemovals skipped,
     LastRestore restore,
+    TimeProvider clock,
     ILogger<RepeatedRemovals> log
 )
 {
     private const long Page = 100;
     private const int MaxLogged = 100;
 
-    /// <summary>Does nothing except after a restore. Continues where an earlier process was interrupted.</summary>
+    /// <summary>
+    /// Does nothing except after a restore, and at the upgrade that follows a rollback. Continues where an earlier
+    /// process was interrupted.
+    /// </summary>
     public async Task RepeatDueRemovals(CancellationToken cancellation)
     {
-        if (restore is not { IsUnfinished: true, PeriodLost: { } lost })
+        if (restore is { IsUnfinished: true, PeriodLost: { } lost })
         {
-            return;
+            await CompleteRestore(lost, cancellation);
         }
 
-        while (await ReadDueRemovals(cancellation) is { IsEmpty: false } due)
-        {
-            foreach (var removal in due)
-            {
-                await RepeatRemoval(removal, lost.Until, cancellation);
-            }
-        }
+        await skipped.MarkDue(restore.PeriodLost, cancellation);
+        await RepeatAllDue(clock.Now(), cancellation);
+    }
 
+    private async Task CompleteRestore(LostPeriod lost, CancellationToken cancellation)
+    {
+        await RepeatAllDue(lost.Until, cancellation);
         await grains.HouseWatch.CatchUp(cancellation);
         await mail.DropMailsCausedByRestore(lost.Until, cancellation);
         var tasks = Statement.Of(
@@ -61,6 +65,17 @@ internal sealed partial class RepeatedRemovals(
         var repeated = await RemovalRows.ReadRepeatedRemovals(readModel, cancellation);
         var first = repeated.Take(MaxLogged).Select(it => $"{it.Stream} {it.Removal.ErasureLogKey}");
         Restored(lost.From, repeated.Length, string.Join("; ", first));
+    }
+
+    private async Task RepeatAllDue(DateTimeOffset at, CancellationToken cancellation)
+    {
+        while (await ReadDueRemovals(cancellation) is { IsEmpty: false } due)
+        {
+            foreach (var removal in due)
+            {
+                await RepeatRemoval(removal, at, cancellation);
+            }
+        }
     }
 
     private Task<ImmutableArray<LoggedRemoval>> ReadDueRemovals(CancellationToken cancellation) =>
