@@ -97,7 +97,9 @@ internal sealed partial class SkippedRemovals(
             var query = Statements.WithInList(Select, page.Select(it => it.Stream));
             var rows = await readModel.Query(query, LoggedRemoval.Of, cancellation);
             var numbers = rows.ToDictionary(it => (it.Stream, it.RemovalStep), it => it.SequenceNumber);
-            lines.AddRange(page.Where(it => numbers.GetValueOrDefault((it.Stream, it.RemovalStep)) < it.SequenceNumber));
+            lines.AddRange(
+                page.Where(it => numbers.GetValueOrDefault((it.Stream, it.RemovalStep)) < it.SequenceNumber)
+            );
         }
 
         return lines;
@@ -113,7 +115,8 @@ internal sealed partial class SkippedRemovals(
         var rows = await readModel.Query(
             $"""
             SELECT number, stream, step, reversed FROM removal WHERE NOT reversed AND NOT repeated
-              AND number BETWEEN {lost.From.ToUnixTimeMilliseconds() * 1000} AND {lost.Until.ToUnixTimeMilliseconds() * 1000}
+              AND number BETWEEN {lost.From.ToUnixTimeMilliseconds() * 1000} AND {lost.Until.ToUnixTimeMilliseconds()
+                * 1000}
             """,
             LoggedRemoval.Of,
             cancellation
@@ -121,7 +124,7 @@ internal sealed partial class SkippedRemovals(
         return rows.Where(it => !stepsWithoutEvent.Contains(Removal.Parse(it.RemovalStep).ActionCode));
     }
 
-    /// <summary>False also for a step that the database has never lost, because its own event counts as a change.</summary>
+    /// <summary>False also for a step that was never lost, because its own event counts as a change.</summary>
     private async Task<bool> IsItemUnchangedSince(LoggedRemoval line, CancellationToken cancellation)
     {
         var loggedAt = DateTimeOffset.FromUnixTimeMilliseconds(line.SequenceNumber / 1000);
@@ -141,7 +144,8 @@ internal sealed partial class SkippedRemovals(
             INSERT INTO removal (stream, step, number, reversed, due)
             VALUES ({line.Stream}, {line.RemovalStep}, {line.SequenceNumber}, {line.IsReversed},
               {isDue} AND EXISTS (SELECT 1 FROM journal WHERE stream = {line.Stream}))
-            ON CONFLICT (stream, step) DO UPDATE SET number = excluded.number, reversed = excluded.reversed, due = excluded.due
+            ON CONFLICT (stream, step) DO UPDATE
+              SET number = excluded.number, reversed = excluded.reversed, due = excluded.due
             """
         );
 

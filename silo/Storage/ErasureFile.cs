@@ -60,7 +60,14 @@ internal sealed class ErasureFile(string file)
     }
 
     private static Erasure? Parse(string line) =>
-        line.Split(' ') is [var number, not (LoggedRemoval.Kind or LoggedRemoval.EditKind) and var kind, var owner, { Length: > 0 } id]
+        line.Split(' ')
+            is [
+                var number,
+                not (LoggedRemoval.Kind or LoggedRemoval.EditKind)
+                and var kind,
+                var owner,
+                { Length: > 0 } id,
+            ]
         && long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var order)
             ? new(order, kind, owner == Erasure.NoOwner ? "" : owner, id)
             : null;

@@ -35,7 +35,10 @@ internal sealed record LoggedRemoval(long SequenceNumber, string Stream, string 
 
     public static LoggedRemoval? Parse(string line)
     {
-        if (line.Split(' ') is not [var digits, Kind or EditKind, var stream, var step, (Taken or Reversed) and var state])
+        if (
+            line.Split(' ')
+            is not [var digits, Kind or EditKind, var stream, var step, (Taken or Reversed) and var state]
+        )
         {
             return null;
         }

@@ -3,7 +3,7 @@ using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Journals;
 
-/// <summary>A text or an attachment that a restore has hidden, because a lost edit had removed something from it.</summary>
+/// <summary>A text or an attachment that a restore has hidden, because a lost edit removed something.</summary>
 /// <param name="Text">What it says; empty for an attachment, and if it has been erased since.</param>
 /// <param name="CanBeShownAgain">False if staff have to enter it again on the item's own page.</param>
 [GenerateSerializer, Immutable, Alias("hidden-part")]

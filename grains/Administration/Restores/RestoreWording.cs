@@ -49,7 +49,8 @@ internal static class RestoreWording
             ["programme.speakers"] => say["innledere", "innleiarar", "speakers"],
             ["report", _] => say["tekst i rapporten", "text in the report"],
             ["recommendation", var number] => $"{say["anbefaling", "tilråding", "recommendation"]} {number}",
-            ["answer", var number] => $"{say["svar på anbefaling", "svar på tilråding", "answer to recommendation"]} {number}",
+            ["answer", var number] =>
+                $"{say["svar på anbefaling", "svar på tilråding", "answer to recommendation"]} {number}",
             ["outcome"] => say["utfall", "outcome"],
             ["departments"] => say["avdelinger", "avdelingar", "departments"],
             ["values"] => say["verdier", "verdiar", "values"],

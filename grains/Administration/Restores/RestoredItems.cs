@@ -41,8 +41,8 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
         string id,
         PhraseSelector say,
         CancellationToken cancellation
-    )
-    => grainType switch
+    ) =>
+        grainType switch
         {
             "update" or "recommendations" => await FindUpdate(by, id, cancellation),
             "activity" or "proceedings" or "evaluation" => await FindActivity(by, id, cancellation),

@@ -213,7 +213,9 @@ internal sealed class RestoresGrain(
             return null;
         }
 
-        var pictures = part.Picture is { } picture ? await GrainFactory.PictureQueries.Find([picture], cancellation) : [];
+        var pictures = part.Picture is { } picture
+            ? await GrainFactory.PictureQueries.Find([picture], cancellation)
+            : [];
         var files = part.File is { } file ? await FileTables.Find(readModel, [file], cancellation) : [];
         var isAttachment = part.Picture is not null || part.File is not null;
         if (isAttachment && pictures.IsEmpty && files.IsEmpty)

@@ -86,7 +86,12 @@ internal sealed class AltTextChange
                 [
                     .. decision.ExtraStatements ?? [],
                     StoredPictures.SetAltTextStatement(storedPicture.Picture.Id, alt),
-                    .. PictureRemovals.LogStatements($"{grain.GetGrainId()}", storedPicture.Picture.Caption.Alt, alt, now),
+                    .. PictureRemovals.LogStatements(
+                        $"{grain.GetGrainId()}",
+                        storedPicture.Picture.Caption.Alt,
+                        alt,
+                        now
+                    ),
                     OutboxCall.EnqueueStatement(grain, now),
                 ],
             };

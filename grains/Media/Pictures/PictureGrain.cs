@@ -100,7 +100,10 @@ internal sealed class PictureGrain(
         var storedCaption = (await Get(cancellation)).Value?.Picture.Caption;
         var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: false, cancellation);
         var logged = PictureRemovals.LogStatements(Journal.Stream, storedCaption?.Alt ?? "", caption.Alt, clock.Now());
-        var extras = AppendExtras.None with { ExtraStatements = [StoredPictures.SetCaptionStatement(Id, caption), .. logged] };
+        var extras = AppendExtras.None with
+        {
+            ExtraStatements = [StoredPictures.SetCaptionStatement(Id, caption), .. logged],
+        };
         var outcome = await Record(
             command,
             it => it.Describe(command.By, caption, storedCaption, audience),

@@ -3,14 +3,19 @@ using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Pictures;
 
-/// <summary>Words that were removed from a picture's description. Each change erases the description before it.</summary>
+/// <summary>Words that were removed from a picture's description. Each change erases the one before it.</summary>
 internal sealed class PictureRemovals : IRemovals<Picture, PictureEvent>
 {
     private const string DescriptionEdited = "description-edited";
     private const string Field = "alt";
 
     /// <summary>What a change of the description has to log. The event has only a hash of it.</summary>
-    public static ImmutableArray<Statement> LogStatements(string stream, string before, string after, DateTimeOffset now) =>
+    public static ImmutableArray<Statement> LogStatements(
+        string stream,
+        string before,
+        string after,
+        DateTimeOffset now
+    ) =>
         FieldText.FieldsWithRemovedWords([new(Field, before)], [new(Field, after)]).Any()
             ? [RemovalRows.LogRemovalStatement(stream, new Removal(DescriptionEdited), now)]
             : [];

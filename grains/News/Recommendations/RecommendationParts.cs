@@ -28,10 +28,8 @@ internal sealed class RecommendationParts : IPublicParts<ReportRecommendations, 
         from entry in CurrentEntries(item)
         let text = texts.GetValueOrDefault(entry.Hash ?? "")?.Body.Trim()
         where text is not (null or PublicParts.Placeholder)
-        select new PublicPart<ReportRecommendations, RecommendationEvent>(
-            KeyOf(item, entry),
-            text,
-            write => write.IsHiding ? Hide(write, item.Number, entry) : null
+        select new PublicPart<ReportRecommendations, RecommendationEvent>(KeyOf(item, entry), text, write =>
+            write.IsHiding ? Hide(write, item.Number, entry) : null
         );
 
     public IEnumerable<Statement> TaskStatements(ReportRecommendations state, string stream, HiddenPartKey part) =>

@@ -31,7 +31,11 @@ internal sealed class CentreParts : IPublicParts<Centre, CentreEvent>
     ) =>
         [
             .. PublicParts.ForFields(state, fields, it => it.Profile!, EventWithProfile, placeholderOf: _ => null),
-            .. PublicParts.ForPicture<Centre, CentreEvent>(PublicParts.Picture, state.Profile!.Picture, EventWithPicture),
+            .. PublicParts.ForPicture<Centre, CentreEvent>(
+                PublicParts.Picture,
+                state.Profile!.Picture,
+                EventWithPicture
+            ),
             .. PublicParts.ForPicture<Centre, CentreEvent>("logo", state.Profile.Logo, EventWithLogo),
         ];
 

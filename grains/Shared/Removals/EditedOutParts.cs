@@ -40,9 +40,10 @@ internal sealed class EditedOutParts<TState, TEvent>(
             return null;
         }
 
-        var stored = concept.ReplacesTextsOnlyByOthers && writtenTexts.IsEmpty
-            ? ImmutableDictionary<string, StoredText>.Empty
-            : await ReadTexts(journal.Stream, committed, cancellation);
+        var stored =
+            concept.ReplacesTextsOnlyByOthers && writtenTexts.IsEmpty
+                ? ImmutableDictionary<string, StoredText>.Empty
+                : await ReadTexts(journal.Stream, committed, cancellation);
         var texts = stored.SetItems(writtenTexts.Select(it => KeyValuePair.Create(it.Hash, it)));
         return (before, events) =>
         {
@@ -97,7 +98,10 @@ internal sealed class EditedOutParts<TState, TEvent>(
         }
 
         var isAttachment = part.Picture is not null || part.File is not null;
-        return new(isAttachment ? "" : part.Text, CanBeShownAgain: part.Write(write with { Text = part.Text }) is not null)
+        return new(
+            isAttachment ? "" : part.Text,
+            CanBeShownAgain: part.Write(write with { Text = part.Text }) is not null
+        )
         {
             MaxLength = part.EditableAs?.MaxLength,
             HasParagraphs = part.EditableAs?.Kind == TextKind.Paragraphs,

@@ -5,8 +5,9 @@ using NetworkBackend.Pictures;
 namespace NetworkBackend.Shared.Removals;
 
 /// <summary>
-/// The public texts and attachments of a concept that keeps its earlier versions. <see cref="EditedOutParts{TState,
-/// TEvent}"/> hides those from which a lost edit had removed something. Pure, and found by type.
+/// The public texts and attachments of a concept that keeps its earlier versions. After a restore,
+/// <see cref="EditedOutParts{TState, TEvent}"/> hides those from which a lost edit had removed something. Pure, and
+/// found by type.
 /// </summary>
 internal interface IPublicParts<TState, TEvent>
 {

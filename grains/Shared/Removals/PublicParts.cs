@@ -35,7 +35,14 @@ internal static class PublicParts
             };
 
             PartChange<TEvent> WriteTitle(PartWrite<TState> write) =>
-                Write(write, place, CurrentText(write, text.Language) with { Title = write.Text ?? ErasedTexts.Untitled });
+                Write(
+                    write,
+                    place,
+                    CurrentText(write, text.Language) with
+                    {
+                        Title = write.Text ?? ErasedTexts.Untitled,
+                    }
+                );
 
             PartChange<TEvent> WriteBody(PartWrite<TState> write) =>
                 Write(write, place, CurrentText(write, text.Language) with { Body = write.Text ?? "" });
@@ -60,7 +67,7 @@ internal static class PublicParts
         }
     }
 
-    /// <summary>The declared fields of a record that are public and can be erased, so that a new field is covered.</summary>
+    /// <summary>All declared fields of a record that are public and can be erased, also future ones.</summary>
     /// <param name="eventFor">The event that gives the item this record.</param>
     /// <param name="placeholderOf">What a field says while it is hidden; null for nothing.</param>
     public static IEnumerable<PublicPart<TState, TEvent>> ForFields<TState, TEvent, TRecord>(

@@ -9,8 +9,8 @@ namespace NetworkBackend.Activities;
 /// <summary>The texts and the picture of an activity. Its times, place, rooms and sign-ups are never hidden.</summary>
 internal sealed class ActivityParts : IPublicParts<Activity, ActivityEvent>
 {
-    private static readonly ImmutableArray<TextField<ActivityProfile>> fields = ActivityProfileFields.All.RemoveAll(it =>
-        it.Path == ActivityProfileFields.Place.Path || it.Path == ActivityProfileFields.SignUpUrl.Path
+    private static readonly ImmutableArray<TextField<ActivityProfile>> fields = ActivityProfileFields.All.RemoveAll(
+        it => it.Path == ActivityProfileFields.Place.Path || it.Path == ActivityProfileFields.SignUpUrl.Path
     );
 
     /// <summary>Its only stored text is the reason for a change. This spares each sign-up a query.</summary>
@@ -18,7 +18,8 @@ internal sealed class ActivityParts : IPublicParts<Activity, ActivityEvent>
 
     public bool IsPublic(Activity state) => state.IsPublic;
 
-    public bool IsPublicEdit(ActivityEvent change) => change is ActivityChanged or ActivityReshaped or ActivityReasonCorrected;
+    public bool IsPublicEdit(ActivityEvent change) =>
+        change is ActivityChanged or ActivityReshaped or ActivityReasonCorrected;
 
     public IEnumerable<string> TextHashesOf(Activity state) => state.ReasonHash is { } hash ? [hash] : [];
 
@@ -111,7 +112,8 @@ internal sealed class ActivityParts : IPublicParts<Activity, ActivityEvent>
     )
     {
         var placeholder = RemovalContext.PlaceholderReason;
-        var stored = activity.ReasonHash == placeholder.Hash ? null : texts.GetValueOrDefault(activity.ReasonHash ?? "");
+        var stored =
+            activity.ReasonHash == placeholder.Hash ? null : texts.GetValueOrDefault(activity.ReasonHash ?? "");
         return new(FieldText.Reason, stored?.Body ?? "", Write) { EditableAs = ShapeChangeFields.Reason };
 
         PartChange<ActivityEvent>? Write(PartWrite<Activity> write)

@@ -51,7 +51,9 @@ internal sealed class UpdateParts : IPublicParts<Update, UpdateEvent>
         PartChange<UpdateEvent>? WritePicture(PartWrite<Update> write)
         {
             var current = write.State.Hashes.Pictures();
-            var pictures = PublicParts.WithOrWithout(current, write.IsHiding, place, uncaptioned, it => it.Id == picture.Id);
+            var pictures = PublicParts.WithOrWithout(current, write.IsHiding, place, uncaptioned, it =>
+                it.Id == picture.Id
+            );
             return pictures.Length > UpdatePicture.Most ? null : PicturesChange(write, pictures);
         }
 
@@ -140,9 +142,10 @@ internal sealed class UpdateParts : IPublicParts<Update, UpdateEvent>
         var update = write.State;
 
         // Without an origin, the event would make a text that staff have edited the source's own.
-        var origin = update.ImportOrigin is { } from && update.Hashes.Texts.SequenceEqual([from.Said])
-            ? null
-            : update.ImportOrigin;
+        var origin =
+            update.ImportOrigin is { } from && update.Hashes.Texts.SequenceEqual([from.Said])
+                ? null
+                : update.ImportOrigin;
         return update.CreateContentEvent(hashes, write.Now) switch
         {
             UpdateRevised revised when write.IsAtSource => revised with { AtSource = true, Imported = origin },

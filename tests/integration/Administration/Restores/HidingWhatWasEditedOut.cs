@@ -38,7 +38,9 @@ public class HidingWhatWasEditedOut
         foreach (var address in items.Addresses.Concat(lists))
         {
             var shown = await ReadPublic(server, address);
-            Assert.All(items.Attachments.Append(Name), it => Assert.DoesNotContain(it, shown, StringComparison.Ordinal));
+            Assert.All(items.Attachments.Append(Name), it =>
+                Assert.DoesNotContain(it, shown, StringComparison.Ordinal)
+            );
         }
 
         Assert.Empty((await server.Gateway.Public.Get($"/v1/search?q={Name}").IsStatus(200)).Items);
@@ -50,7 +52,8 @@ public class HidingWhatWasEditedOut
         await AssertOnlyOwnEditorsSeeHiddenParts(server, owner);
 
         using var editor = await Visitor.SignInAt(server.Gateway, owner);
-        await editor.Follow(Heading);
+        editor.Shows(Heading);
+        await editor.Open($"/desk/{owner}/gjenoppretting");
         editor.Shows("beskrivelse av et bilde");
         await editor.Press(ButtonFor(editor, $"{Name} forteller."), [("tekst", " ")]);
         editor.Shows("Teksten er tom");
@@ -104,7 +107,10 @@ public class HidingWhatWasEditedOut
 
         // An older release cannot read the lines about edits, and registers a step that it does not know.
         var erasures = await server.RestoreWithoutErasures();
-        var unknown = erasures.Split('\n').Single(it => it.EndsWith(" withdrawn taken", StringComparison.Ordinal)).Split(' ');
+        var unknown = erasures
+            .Split('\n')
+            .Single(it => it.EndsWith(" withdrawn taken", StringComparison.Ordinal))
+            .Split(' ');
         var register = Statement.Of(
             $"INSERT INTO removal (stream, step, number, reversed) VALUES ({unknown[2]}, {unknown[3]}, {long.Parse(unknown[0], null)}, FALSE)"
         );
@@ -157,7 +163,11 @@ public class HidingWhatWasEditedOut
         Command command = new(TestCaller.Editor(new(owner)), body, Fingerprint: "");
         PageChange change = new([new UpdateText("nb", "Styret", body)]);
         var exists = (await page.Get(default)).Succeeded;
-        await (exists ? page.Revise(command, change, default) : page.Create(command, new NewPage(Centre: new(owner), Content: change), default)).Succeeds();
+        await (
+            exists
+                ? page.Revise(command, change, default)
+                : page.Create(command, new NewPage(Centre: new(owner), Content: change), default)
+        ).Succeeds();
         return $"/v1/pages/{id}";
     }
 
@@ -180,7 +190,11 @@ public class HidingWhatWasEditedOut
     {
         var counts = await server
             .Service<IReadModel>()
-            .Query($"SELECT COUNT(*) AS events FROM journal WHERE type LIKE 'update.%'", row => row.Long("events"), default);
+            .Query(
+                $"SELECT COUNT(*) AS events FROM journal WHERE type LIKE 'update.%'",
+                row => row.Long("events"),
+                default
+            );
         return counts.Single();
     }
 }

@@ -2,7 +2,7 @@ using NetworkBackend.Tests.Activities;
 
 namespace NetworkBackend.Tests.Restores;
 
-/// <summary>One public item of each kind, all with somebody's name or photo, and the edits that take these out.</summary>
+/// <summary>Public items of each kind with somebody's name or photo, and the edits that take these out.</summary>
 internal sealed class NamedItems(RestartedServer server, string owner)
 {
     /// <summary>In lower case, so that no check for names holds a text back.</summary>
@@ -52,7 +52,11 @@ internal sealed class NamedItems(RestartedServer server, string owner)
                 publish = true,
                 texts = ExampleItems.InBokmal("Ett år rusfri", $"{Name} forteller."),
                 byline = $"{Name} og Per",
-                pictures = new[] { new { id = kept, caption = $"{Name} koker kaffe" }, new { id = await Photo(), caption = "Utsikt" } },
+                pictures = new[]
+                {
+                    new { id = kept, caption = $"{Name} koker kaffe" },
+                    new { id = await Photo(), caption = "Utsikt" },
+                },
                 files = new[] { file },
             }
         );
@@ -116,7 +120,12 @@ internal sealed class NamedItems(RestartedServer server, string owner)
                 summary = $"Spør etter {Name}.",
                 departments = new[] { $"{Name}s verksted" },
                 picture = await Photo(),
-                contact = new { telephone = "62 00 00 00", address = "Gamleveien 1", email = $"{Name}@example.org" },
+                contact = new
+                {
+                    telephone = "62 00 00 00",
+                    address = "Gamleveien 1",
+                    email = $"{Name}@example.org",
+                },
             }
         );
         Plan(
@@ -128,7 +137,12 @@ internal sealed class NamedItems(RestartedServer server, string owner)
                 summary = "Bare kom.",
                 departments = new[] { "Verksted" },
                 picture = await server.UploadPicture(owner),
-                contact = new { telephone = "62 11 11 11", address = "Nyveien 2", email = "post@example.org" },
+                contact = new
+                {
+                    telephone = "62 11 11 11",
+                    address = "Nyveien 2",
+                    email = "post@example.org",
+                },
             }
         );
     }
@@ -145,12 +159,30 @@ internal sealed class NamedItems(RestartedServer server, string owner)
 
     private async Task CreateRecommendation()
     {
-        var report = await server.Make("/v1/updates", ExampleItems.Update(owner, material: new { kind = "report" }, publish: true));
+        var report = await server.Make(
+            "/v1/updates",
+            ExampleItems.Update(owner, material: new { kind = "report" }, publish: true)
+        );
         var path = $"{report}/recommendations";
         await server.Do("PUT", path, new { items = new[] { new { text = $"Lytt til {Name}.", name = "Klinikken" } } });
         await server.Do("PUT", $"{path}/1/answer", new { answer = "will-not", text = $"{Name} tar feil." });
         _edits.Add(("PUT", $"{path}/1/answer", new { answer = "will-not", text = "Nei." }));
-        Plan("PUT", path, new { items = new[] { new { number = 1, text = "Lytt.", name = "Klinikken" } } });
+        Plan(
+            "PUT",
+            path,
+            new
+            {
+                items = new[]
+                {
+                    new
+                    {
+                        number = 1,
+                        text = "Lytt.",
+                        name = "Klinikken",
+                    },
+                },
+            }
+        );
     }
 
     private static object[] Programme(string speaker) =>

@@ -10,7 +10,10 @@ namespace NetworkBackend.Tests.Restores;
 public class HidingEditedParts
 {
     private static readonly StoredText story = StoredTextFactory.ToSearchable("Min vei", "Torunn forteller.");
-    private static readonly ImmutableDictionary<string, StoredText> texts = ImmutableDictionary<string, StoredText>.Empty.Add(story.Hash, story);
+    private static readonly ImmutableDictionary<string, StoredText> texts = ImmutableDictionary<
+        string,
+        StoredText
+    >.Empty.Add(story.Hash, story);
     private static readonly ContentHashes content = new([new("nb", story.Hash)], Topics: [], Tags: [], Networks: []);
 
     [Theory, InlineData(true), InlineData(false)]

@@ -69,7 +69,10 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
         return refusal switch
         {
             null => DeskResponse.Redirect(request.Context.Links.AfterRestore, RestoreMessages.ShownAgain),
-            { Kind: RefusalKind.Stale } => await ShowRestoreTasks(request.WithError(words.HiddenPartHasChanged), cancellation),
+            { Kind: RefusalKind.Stale } => await ShowRestoreTasks(
+                request.WithError(words.HiddenPartHasChanged),
+                cancellation
+            ),
             _ => await ShowRestoreTasks(request.WithError(refusal), cancellation),
         };
     }

@@ -38,7 +38,10 @@ internal static class RestoreWords
             "Nokon fjerna ord, bilete eller filer her etter at kopien vart teken. Det kan ha vore nokon som bad om det, så dette blir ikkje vist no. Ta bort det som ikkje skal stå, før du viser noko att. Manglar knappen, så opne lenka og skriv teksten på nytt.",
             "Words, photos or files were removed here after the backup was made, perhaps at someone's request, so these are off the site for now. Take out anything that should not be public before you show it again. If there is no button, follow the link and re-enter the text."];
         public string HiddenText => words["Skjult tekst", "Skjult tekst", "Hidden text"];
-        public string ShowHiddenPartAgain => words["Vis på nettstedet igjen", "Vis på nettstaden att", "Show on the site again"];
+        public string ShowHiddenPartAgain => words[
+            "Vis på nettstedet igjen",
+            "Vis på nettstaden att",
+            "Show on the site again"];
         public string RestStaysHidden => words[
             "Det du ikke har vist igjen eller skrevet på nytt, blir borte fra nettstedet.",
             "Det du ikkje har vist att eller skrive på nytt, blir borte frå nettstaden.",
@@ -67,7 +70,10 @@ internal static class RestoreWords
             "Når du lagrer, ser alle saken på nettstedet igjen.",
             "Når du lagrar, ser alle saka på nettstaden att.",
             "When you save, the update will appear on the site again."];
-        public string FieldsAreRewritten => words["Vi har sett over alt", "Vi har sett over alt", "Mark all as checked"];
+        public string FieldsAreRewritten => words[
+            "Vi har sett over alt",
+            "Vi har sett over alt",
+            "Mark all as checked"];
         public string RemovedContactsLead => words[
             "Disse fikk ny e-postadresse, nytt nummer eller ny lenke etter at kopien ble tatt. Det gamle er fjernet. Legg inn det som mangler, og gi dem en ny lenke.",
             "Desse fekk ny e-postadresse, nytt nummer eller ny lenke etter at kopien vart teken. Det gamle er fjerna. Legg inn det som manglar, og gi dei ei ny lenke.",
