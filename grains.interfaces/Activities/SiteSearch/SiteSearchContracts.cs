@@ -33,7 +33,6 @@ public sealed partial record SiteQuestion(
 /// <param name="Place">The place that was asked for, with the centres by distance.</param>
 /// <param name="TextWithoutPlace">The question as it was typed, without the words that name the place.</param>
 /// <param name="IsRewritten">True if a literal search would be another search.</param>
-/// <param name="NamesakePlace">A place that the only word may also mean, such as Ski.</param>
 [GenerateSerializer, Immutable, Alias("site-answer")]
 public sealed partial record SiteAnswer(
     string Words,
@@ -41,8 +40,7 @@ public sealed partial record SiteAnswer(
     bool IsEvening,
     DoorsFromPlace? Place,
     string TextWithoutPlace,
-    bool IsRewritten,
-    string? NamesakePlace
+    bool IsRewritten
 )
 {
     /// <summary>The offerings, activities and centres that have the words or meet the needs, by their fit.</summary>
@@ -110,13 +108,16 @@ public enum HitFit
 /// <param name="Fit">How it relates to the filters.</param>
 /// <param name="Distance">Kilometres from the place that was asked for; null if either place is unknown.</param>
 /// <param name="Date">Of a local hit: its date on the days that were asked for, or else its next.</param>
-/// <param name="Door">Of a centre: its opening status.</param>
 [GenerateSerializer, Immutable, Alias("site-hit")]
-public sealed partial record SiteHit(FoundThing Thing, HitFit Fit, int? Distance, Occurrence? Date, Door? Door)
+public sealed partial record SiteHit(FoundThing Thing, HitFit Fit, int? Distance, Occurrence? Date = null)
 {
     /// <summary>Of an offering: its facts, which say where it is if it has no date.</summary>
     [Id(0)]
     public OfferingView? Offering { get; init; }
+
+    /// <summary>Of a centre: its opening status.</summary>
+    [Id(1)]
+    public Door? Door { get; init; }
 }
 
 /// <summary>What is on during a day that somebody asked for.</summary>
@@ -128,14 +129,8 @@ public sealed partial record SiteHit(FoundThing Thing, HitFit Fit, int? Distance
 [GenerateSerializer, Immutable, Alias("answered-day")]
 public sealed partial record AnsweredDay(
     DateOnly Day,
-    ImmutableArray<NearbyOccurrence> Entries,
+    ImmutableArray<Occurrence> Entries,
     ImmutableArray<OpenHouse> OpenHouses,
     int OmittedEntries,
     int OmittedHouses
 );
-
-/// <summary>An occurrence as seen from a place.</summary>
-/// <param name="Occurrence">The occurrence.</param>
-/// <param name="Distance">In kilometres; null if either place is unknown.</param>
-[GenerateSerializer, Immutable, Alias("nearby-occurrence")]
-public sealed partial record NearbyOccurrence(Occurrence Occurrence, int? Distance);

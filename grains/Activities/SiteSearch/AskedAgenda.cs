@@ -25,13 +25,8 @@ internal sealed class AskedAgenda(AgendaSources sources, ParsedQuestion question
             WithCancelledCourseDays = true,
         };
         var occurrences = new SelectedAgenda(sources, selection, now).UpcomingPage(after: null, Array.MaxLength).Items;
-        ImmutableArray<NearbyOccurrence> entries =
-        [
-            .. occurrences
-                .Select(it => new NearbyOccurrence(it, it.Distance))
-                .OrderBy(it => it.Distance ?? int.MaxValue)
-                .Take(MaxEntries / question.Days.Dates.Length),
-        ];
+        var nearestFirst = occurrences.OrderBy(it => it.Distance ?? int.MaxValue);
+        ImmutableArray<Occurrence> entries = [.. nearestFirst.Take(MaxEntries / question.Days.Dates.Length)];
         var open = sources.Directory.CentresOpenOn(day, NearCentres(), start).ToArray();
         ImmutableArray<OpenHouse> houses = [.. open.Take(MaxHousesPerDay)];
         return new(day, entries, houses, occurrences.Length - entries.Length, open.Length - houses.Length);

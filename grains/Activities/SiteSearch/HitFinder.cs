@@ -42,7 +42,7 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
     /// <summary>Centres and offerings come first in the index, so this cuts only the oldest activities.</summary>
     public const int MaxLocalHits = 5000;
 
-    /// <summary>How many hits can move to the top for their title, and how many for being near.</summary>
+    /// <summary>How many hits can move to the top for their title.</summary>
     private const int MaxPromoted = 10;
 
     private static readonly ThingKind[] localKinds = [ThingKind.Offering, ThingKind.Activity, ThingKind.Centre];
@@ -68,15 +68,8 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
         }
 
         var named = await FindByWholeTitle(question, cancellation);
-        var promoted = named;
-        var unfiltered = scope;
-        if (question.HasFilter)
-        {
-            unfiltered = scope.Without(isLocal);
-            var near = hasWords ? await FindOfNearCentres(unfiltered, question.Place, criteria, cancellation) : [];
-            promoted = [.. named.Where(it => !IsLocal(it)).UnionBy(near, it => it.Cursor.Number)];
-        }
-
+        var promoted = named.RemoveAll(it => question.HasFilter && IsLocal(it));
+        var unfiltered = question.HasFilter ? scope.Without(isLocal) : scope;
         var best = await unfiltered.FindBest(criteria, request.After, PageSize + promoted.Length + 1, cancellation);
         var rest = best.ExceptBy(promoted.Select(it => it.Cursor.Number), it => it.Cursor.Number).ToArray();
         ImmutableArray<FoundRow> page = [.. request.After is null ? promoted : [], .. rest.Take(PageSize)];
@@ -94,12 +87,6 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
 
     /// <summary>True for what has a place and dates, so that a question's filters apply to it.</summary>
     private static bool IsLocal(FoundRow row) => localKinds.Contains(row.Kind);
-
-    /// <summary>The distance to the nearest centre behind a text.</summary>
-    public static int? DistanceOf(FoundRow row, AskedPlace? place, AgendaSources sources) =>
-        row.Kind is ThingKind.Offering or ThingKind.Activity or ThingKind.Consultation
-            ? null
-            : row.Labels.Centres.Min(it => place?.DistanceTo(sources.CentresById.GetValueOrDefault(it)?.Location));
 
     /// <summary>A place or a date alone finds the texts that name it. A stem would find Tønsberg for Bergen.</summary>
     private static string QueryOf(ParsedQuestion question)
@@ -119,7 +106,8 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
             return QuestionWord.Join(question.Words.DistinctBy(it => it.Text));
         }
 
-        return $"\"{(place is { Sought.IsArea: true, Words: not [] } ? QuestionWord.Join(place.Words) : place.Sought.Place.Name)}\"";
+        var isTypedArea = place is { Sought.IsArea: true, Words: not [] };
+        return $"\"{(isTypedArea ? QuestionWord.Join(place.Words) : place.Sought.Place.Name)}\"";
     }
 
     /// <summary>What looks like a filter or a word of asking can be a part of a title: "Tur til Oslo".</summary>
@@ -128,7 +116,7 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
         CancellationToken cancellation
     )
     {
-        if (!question.IsRewritten || !question.Missed.IsEmpty)
+        if (!question.IsRewritten)
         {
             return [];
         }
@@ -165,25 +153,5 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
         LocalHitSorter sorter = new(sources, question, request.Now);
         var hits = sorter.Sort([.. rows.Where(IsLocal)], [.. inTitle], [.. named.Select(it => it.Id)]);
         return hits.RemoveAll(it => it.Fit == HitFit.Over);
-    }
-
-    private async Task<IEnumerable<FoundRow>> FindOfNearCentres(
-        SearchScope texts,
-        AskedPlace? place,
-        ImmutableArray<SearchCriterion> criteria,
-        CancellationToken cancellation
-    )
-    {
-        var centres = sources.CentresById.Values.Where(it => place?.IsNear(it.Location) == true);
-        Clause.Any isNear = new([.. centres.Select(it => new Clause.Term(SearchLabelTerms.CentreTerm(it.Id)))]);
-        if (isNear.Clauses.IsEmpty)
-        {
-            return [];
-        }
-
-        var rows = await texts
-            .Only(isNear)
-            .FindNewest(SearchTiers.AnyFormAnywhere(criteria), MaxPromoted, cancellation);
-        return rows.OrderBy(it => DistanceOf(it, place, sources) ?? int.MaxValue);
     }
 }

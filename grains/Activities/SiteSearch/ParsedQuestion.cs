@@ -12,9 +12,6 @@ internal sealed record ParsedQuestion(
     AskedDays Days
 )
 {
-    /// <summary>The words without hits, which were replaced or taken for a place.</summary>
-    public ImmutableArray<QuestionWord> Missed { get; init; } = [];
-
     public bool HasFilter => Place is not null || !Days.Dates.IsEmpty;
 
     public bool IsRewritten => Typed.Except(Words).Any(it => !it.IsStopWord);
@@ -33,10 +30,8 @@ internal sealed record ParsedQuestion(
             Place = place,
         };
 
-    public ParsedQuestion WithMissed(QuestionWord word) => this with { Missed = Missed.Add(word) };
-
     public ParsedQuestion WithReplaced(QuestionWord word, string text) =>
-        WithMissed(word) with
+        this with
         {
             Words = Words.Replace(word, word with { Text = text, Key = "" }),
         };

@@ -38,7 +38,7 @@ internal sealed class QuestionParser(SearchScope scope, CentreDirectory director
             var canBePlace = given is null || followsNear;
             if (canBePlace && !await scope.HasMatch(ParsedQuestion.MatchAll(asWords), cancellation))
             {
-                return question.WithPlace(place).WithMissed(place.Words[0]);
+                return question.WithPlace(place);
             }
         }
 

@@ -12,7 +12,7 @@ namespace NetworkBackend.SiteSearch;
 internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrainFactory grains, AskedNeeds needs)
 {
     /// <summary>Each word costs a search, and more words than these hardly ever stand in one text.</summary>
-    public const int MaxWords = 5;
+    private const int MaxWords = 5;
 
     private const int MaxMissedWords = 2;
     private const int MaxCorrections = 3;
@@ -44,20 +44,6 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
         }
 
         return rewritten;
-    }
-
-    /// <summary>For "café" with hits only elsewhere, while the town has a "kafé". Null without such a word.</summary>
-    public static ParsedQuestion? Respell(ParsedQuestion question)
-    {
-        foreach (var word in question.Words)
-        {
-            if (WordVariants.OtherSpellingOf(word.Key) is { } spelling)
-            {
-                return question.WithReplaced(word, spelling);
-            }
-        }
-
-        return null;
     }
 
     /// <summary>
@@ -109,7 +95,7 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
     {
         var isSpeltRight = needs.Includes(word);
         var town = question.Place is null && !isSpeltRight ? GuessTown(word) : null;
-        var nearTown = town is null ? null : question.WithPlace(town).WithMissed(word);
+        var nearTown = town is null ? null : question.WithPlace(town);
         if (nearTown is not null && word.Key.Length >= MinDistinctiveLength)
         {
             return nearTown;
@@ -131,10 +117,7 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
         return await CorrectOneLetter(word.Key, cancellation) switch
         {
             null => nearTown,
-            var correction when IsWordOfAsking(correction) => question.WithMissed(word) with
-            {
-                Words = question.Words.Remove(word),
-            },
+            var correction when IsWordOfAsking(correction) => question with { Words = question.Words.Remove(word) },
             var correction when NamesTown(correction, town) => nearTown,
             var correction => question.WithReplaced(word, correction),
         };

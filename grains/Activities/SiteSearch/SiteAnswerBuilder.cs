@@ -1,6 +1,5 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Places;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Search;
 
@@ -9,8 +8,6 @@ namespace NetworkBackend.SiteSearch;
 /// <summary>Reads what one page of an answer shows: texts, dates, seats and opening statuses.</summary>
 internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows rows) : ISingleton
 {
-    private const int MaxNameLength = 30;
-
     public async Task<SiteAnswer> Build(
         SiteQuestion request,
         QuestionHits hits,
@@ -22,15 +19,8 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
         var doors = sources.Directory.OpenCentresAt(request.Now);
 
         // With a filter, a later page continues only one of the two lists.
-        LocalHit[] local =
-            request.After is null || !question.HasFilter
-                ?
-                [
-                    .. hits
-                        .Local.Skip(request.LocalOffset)
-                        .Take(request.After is null ? HitFinder.PageSize : int.MaxValue),
-                ]
-                : [];
+        var hasLocal = request.After is null || !question.HasFilter;
+        LocalHit[] local = hasLocal ? [.. hits.Local.Skip(request.LocalOffset).Take(HitFinder.PageSize)] : [];
         var others = request.LocalOffset == 0 ? hits.Others : [];
         var things = await results.Read(
             [.. local.Select(it => it.Row), .. others],
@@ -39,20 +29,13 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
             cancellation
         );
         var localHits = local.Zip(things, (hit, thing) =>
-            new SiteHit(thing, hit.Fit, hit.Distance, hit.FirstDate, DoorOf(thing))
+            new SiteHit(thing, hit.Fit, hit.Distance, hit.FirstDate)
             {
+                Door = thing.Kind == ThingKind.Centre ? doors.StatusesOf(thing.Centres).FirstOrDefault() : null,
                 Offering = thing.Kind == ThingKind.Offering ? sources.FindOffering(new(thing.Id))?.View : null,
             }
         );
-        var otherHits = others.Zip(things[local.Length..], (row, thing) =>
-            new SiteHit(
-                thing,
-                HitFit.Fits,
-                HitFinder.DistanceOf(row, question.Place, sources),
-                Date: null,
-                DoorOf(thing)
-            )
-        );
+        var otherHits = things[local.Length..].Select(it => new SiteHit(it, HitFit.Fits, Distance: null));
         var localEnd = request.LocalOffset + local.Length;
         return DescribeQuestion(request, hits, doors) with
         {
@@ -62,9 +45,6 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
             Next = request.LocalOffset == 0 ? hits.Next : null,
             Agenda = question.Words.IsEmpty ? await ReadAgenda(new(sources, question, request.Now), cancellation) : [],
         };
-
-        Door? DoorOf(FoundThing thing) =>
-            thing.Kind == ThingKind.Centre ? doors.StatusesOf(thing.Centres).FirstOrDefault() : null;
     }
 
     private static SiteAnswer DescribeQuestion(SiteQuestion request, QuestionHits hits, OpenCentres doors)
@@ -77,8 +57,7 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
             question.Days.IsEvening,
             place?.Sought.ToNearestCentresResult(doors.StatusesByDistanceFrom(place.Sought.Place)),
             RemovePlace(request.Text, question),
-            question.IsRewritten,
-            NamesakeOf(hits)?.Name
+            question.IsRewritten
         )
         {
             Needs = [.. hits.Needs.Select(it => it.Name)],
@@ -99,24 +78,6 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
         return (text[..start].TrimEnd() + text[name[^1].End..]).Trim(' ', ',', ':');
     }
 
-    /// <summary>Many words are nearly the name of a village, so that is offered only if nothing else was found.</summary>
-    private static SoughtPlace? NamesakeOf(QuestionHits hits)
-    {
-        if (hits.Question is not { Place: null, Words: [{ Text.Length: <= MaxNameLength } word] })
-        {
-            return null;
-        }
-
-        if (AskedNeeds.Read([word]).Includes(word))
-        {
-            return null;
-        }
-
-        return hits.AreWordsMissing
-            ? PlaceLocator.FindSoughtPlace(word.Text)
-            : AskedPlace.FindCandidates([word]).FirstOrDefault()?.Sought;
-    }
-
     private async Task<ImmutableArray<SiteHit>> WithCurrentSeats(
         ImmutableArray<SiteHit> hits,
         CancellationToken cancellation
@@ -131,9 +92,7 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
         List<AnsweredDay> days = [];
         foreach (var day in agenda.ListDays())
         {
-            var current = await rows.WithCurrentSeats([.. day.Entries.Select(it => it.Occurrence)], cancellation);
-            var entries = day.Entries.Zip(current, (entry, occurrence) => entry with { Occurrence = occurrence });
-            days.Add(day with { Entries = [.. entries] });
+            days.Add(day with { Entries = await rows.WithCurrentSeats(day.Entries, cancellation) });
         }
 
         return [.. days];

@@ -53,12 +53,11 @@ internal sealed class SiteSearchQueries(
         var question = await parser.Parse(typed, given, Oslo.DayOf(request.Now), cancellation);
         var first = await finder.Find(question, cancellation);
         SecondTry secondTry = new(scope, titles, GrainFactory, needs);
-        var best = await TryOtherSpellings(request.Text, first, finder, secondTry, cancellation);
+        var best = await TryOtherSpellings(first, finder, secondTry, cancellation);
         return await new NeedFinder(scope, sources, needs, request).AddHitsOfNeeds(question, best, cancellation);
     }
 
     private static async Task<QuestionHits> TryOtherSpellings(
-        string text,
         QuestionHits first,
         HitFinder finder,
         SecondTry secondTry,
@@ -68,7 +67,7 @@ internal sealed class SiteSearchQueries(
         var question = first.Question;
         if (first.AreWordsMissing)
         {
-            var rewritten = ParseAddress(text, question.Typed) ?? await secondTry.Rewrite(question, cancellation);
+            var rewritten = await secondTry.Rewrite(question, cancellation);
             var second = rewritten is null ? first : await finder.Find(rewritten, cancellation);
             return second.AreWordsMissing ? first : second;
         }
@@ -78,20 +77,8 @@ internal sealed class SiteSearchQueries(
             return first;
         }
 
-        var variant = SecondTry.SplitCompounds(question) ?? SecondTry.Respell(question) ?? SecondTry.AsPrefix(question);
+        var variant = SecondTry.SplitCompounds(question) ?? SecondTry.AsPrefix(question);
         var nearer = variant is null ? first : await finder.Find(variant, cancellation);
         return nearer.DoesAnyFit ? nearer : first;
-    }
-
-    /// <summary>Null unless the whole text is a postcode, or an address such as "Storgata 1, 2317 Hamar".</summary>
-    private static ParsedQuestion? ParseAddress(string text, ImmutableArray<QuestionWord> typed)
-    {
-        var isAddress =
-            typed.Length <= SecondTry.MaxWords
-            && typed.Count(it => char.IsDigit(it.Text[0])) == 2
-            && PlaceNames.MatchExactSpelling(text, isPlaceAskedFor: true).Certainty == PlaceCertainty.Postal;
-        var isNumber = text.All(char.IsAsciiDigit);
-        var sought = isAddress || isNumber ? PlaceLocator.FindSoughtPlace(text) : null;
-        return sought is null ? null : ParsedQuestion.Literal(typed).WithPlace(new(sought, typed));
     }
 }

@@ -75,7 +75,7 @@ internal static class WordVariants
     }
 
     /// <summary>"Kafé" for "café" and the reverse, also in compounds; null for other words.</summary>
-    public static string? OtherSpellingOf(string word)
+    private static string? OtherSpellingOf(string word)
     {
         var plain = word.Replace('é', 'e');
         if (plain.Contains("cafe", StringComparison.Ordinal))

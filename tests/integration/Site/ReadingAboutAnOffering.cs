@@ -68,14 +68,11 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_paused_offering_is_marked_as_paused_and_an_ended_offering_gets_404()
+    public async Task a_paused_offering_is_marked_as_paused()
     {
         var (_, id) = await Offering("Fjelltur");
         await gateway.Operator.Post($"/v1/offerings/{id}/pause", null, IfMatch.Any).IsStatus(200);
         Assert.Equal("Tar en pause", (await Page($"/tilbud/pause-{id}")).QuerySelector(".night .unlit")!.TextContent);
-
-        await gateway.Operator.Post($"/v1/offerings/{id}/end", null, IfMatch.Any).IsStatus(200);
-        Assert.Equal(404, (await gateway.Public.Get($"/tilbud/slutt-{id}", ("Accept", "text/html"))).Status);
     }
 
     [Fact]

@@ -198,8 +198,7 @@ public class FindingSomewhereToGoNow
                     IsEvening: false,
                     From(openCentres, home),
                     TextWithoutPlace: "",
-                    IsRewritten: true,
-                    NamesakePlace: null
+                    IsRewritten: true
                 );
                 SearchPageModel model = new(new() { Words = home }, answer, Help: [])
                 {

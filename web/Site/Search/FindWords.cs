@@ -28,7 +28,6 @@ internal static class FindWords
         public string OpenNow => words["Åpent nå", "Ope no", "Open now"];
         public string ByAppointment => words["Etter avtale", "Etter avtale", "By appointment"];
         public string SearchAsTyped => words["Søk ordrett etter", "Søk ordrett etter", "Search exactly for"];
-        public string SeeCentresNear => words["Se sentre nær", "Sjå senter nær", "See centres near"];
         public string NewsAndOtherPages => words["Nyheter og andre sider", "Nyheiter og andre sider", "News and other pages"];
         private string ChildrensLine => words[
             "Alarmtelefonen for barn og unge", "Alarmtelefonen for barn og unge", "Helpline for children and young people"];

@@ -72,7 +72,7 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
                 && answer.Hits.All(it => it.Thing.Id != id.Value)
             let language = StaticPages.FixedLanguageOf(id) ?? at.Words.Language
             let page = Surroundings.ToThing(ThingKind.Page, id.Value, title, language)
-            select new SiteHit(page, HitFit.Fits, Distance: null, Date: null, Door: null);
+            select new SiteHit(page, HitFit.Fits, Distance: null);
         return answer with { Hits = [.. hits, .. answer.Hits] };
     }
 

@@ -71,7 +71,7 @@ public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<Sit
         var kind = date.Activity is null ? ThingKind.Offering : ThingKind.Activity;
         var thing = ToThing(kind, date.Activity?.Id.Value ?? date.Offering!.Id.Value, entry.Title, entry.TitleLanguage);
         var fit = date.IsRemote ? HitFit.Online : HitFit.Fits;
-        return new(thing with { Centres = date.Centres }, fit, date.Distance, date, Door: null);
+        return new(thing with { Centres = date.Centres }, fit, date.Distance, date);
     }
 
     private static SiteHit ToHit(OfferingView offering, int? distance, SiteContext at)
@@ -79,9 +79,6 @@ public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<Sit
         var text = offering.TextInLanguage(at.Words);
         var thing = ToThing(ThingKind.Offering, offering.Id.Value, text.Title, text.Language);
         var fit = distance is null ? HitFit.Online : HitFit.Fits;
-        return new(thing with { Centres = [offering.Owner] }, fit, distance, Date: null, Door: null)
-        {
-            Offering = offering,
-        };
+        return new(thing with { Centres = [offering.Owner] }, fit, distance) { Offering = offering };
     }
 }

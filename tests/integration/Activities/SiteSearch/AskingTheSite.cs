@@ -117,7 +117,6 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.Finds("2030", "Planen for 2030");
         await site.Finds("lesesirkel 2030");
         await site.Finds("yoga stange", "Yoga og pust", "Yoga i skogen");
-        Assert.NotNull((await site.Ask("ski")).QuerySelector("a[href='/sentre?sted=Ski']"));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -159,8 +158,8 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         }
 
         await site.AddOffering("regnbyen", "Café Regn", "sun");
-        await site.Finds("café tønsberg", "Mandagskafé");
-        await site.Finds("kafé bergen", "Café Regn");
+        await site.FindsFirst("café tønsberg", "Mandagskafé");
+        await site.FindsFirst("kafé bergen", "Café Regn");
         await site.Finds("en kaffe i tønsberg", "Mandagskafé");
     }
 
