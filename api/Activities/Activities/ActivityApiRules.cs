@@ -108,10 +108,10 @@ internal static class ActivityApiRules
         new(
             [ActivityOperations.ReshapeActivity, ActivityOperations.ChangeActivity],
             """
-            **Notifications.** If the time, place, format or state of one of a participant's upcoming dates changes, the
-            participant gets an e-mail, and their private page points out the change. That also holds if the cause is a
-            change to the host centre, or to the weekly offering that the activity belongs to. The other organisers get
-            a notice about each such change, and about a new title.
+            **Notifications.** If the time, place, format or state of one of a participant's upcoming dates changes,
+            or an amount in `price` rises, the participant gets an e-mail, and their private page points out the
+            change. That also holds if a date changes because of the host centre, or of the weekly offering that the
+            activity belongs to. The other organisers get a notice about each such change, and about a new title.
             """
         );
 

@@ -122,6 +122,7 @@ internal sealed class CalendarEndpoints : IEndpoints
     /// </summary>
     private static async Task<FileResult> GetDiscreetAppointment(
         ActivityId id,
+        ParticipantCalendar participant,
         CalendarLanguage language,
         IGrainFactory grains,
         TimeProvider clock,
@@ -135,15 +136,37 @@ internal sealed class CalendarEndpoints : IEndpoints
             return activity.Refusal.ToProblem();
         }
 
-        return BuildCalendarFile(language, name, "avtale", activity.Value, clock, (view, _) =>
+        if (participant.Code is not { } code)
+        {
+            return BuildCalendarFile(language, name, "avtale", activity.Value, clock, (view, _) => DiscreetEntry(view));
+        }
+
+        var seat = await grains.Activity(id).ReadCalendarSeat(code, cancellation);
+        if (!seat.Succeeded)
+        {
+            return seat.Refusal.ToProblem();
+        }
+
+        return BuildCalendarFile(
+            language with
+            {
+                Source = participant.AddCodeTo(language.Source),
+            },
+            name,
+            "avtale",
+            [.. activity.Value.Select(it => ParticipantCalendar.CancelIfWithoutSeat(it, seat.Value))],
+            clock,
+            (view, _) => DiscreetEntry(view) with { Sequence = ParticipantCalendar.SequenceOf(view, seat.Value) }
+        );
+
+        CalendarEntry DiscreetEntry(ActivityView view) =>
             EntryForActivity(view, site: null) with
             {
                 Title = name,
                 Language = language.Words.Language,
                 Description = null,
                 Kind = null,
-            }
-        );
+            };
     }
 
     private static AgendaSelection ActivitiesSinceAYearAgo(TimeProvider clock) =>

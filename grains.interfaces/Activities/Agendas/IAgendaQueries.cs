@@ -119,7 +119,7 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     [Id(13)]
     public int? MaxDays { get; init; }
 
-    /// <summary>True to add the coming days that were cancelled from courses, for lists by day.</summary>
+    /// <summary>True to add the coming days that courses have cancelled or drop-ins have left, for lists by day.</summary>
     [Id(14)]
     public bool WithCancelledCourseDays { get; init; }
 

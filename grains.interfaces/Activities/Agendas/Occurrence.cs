@@ -197,6 +197,14 @@ public sealed partial record Occurrence(
     /// </summary>
     public bool MattersAt(DateTimeOffset now) => Ends > now || IsCancelled || Cause == OccurrenceCause.ScheduleLost;
 
+    /// <summary>The new start, for the line that a moved activity leaves on its old day; null for all others.</summary>
+    public DateTimeOffset? MovedTo() =>
+        IsCancelled
+        && Activity is { State: not (ActivityState.Cancelled or ActivityState.Postponed) }
+        && Activity.MovedFrom == Starts
+            ? Activity.Starts
+            : null;
+
     /// <summary>What it costs, as staff wrote it; null if they wrote nothing.</summary>
     public string? Price() => Activity?.Profile.Price ?? Offering?.Facts.Price;
 

@@ -91,6 +91,11 @@ internal static class ScheduleComparison
             aspects |= ScheduleAspects.Format;
         }
 
+        if (PriceComparison.IsHigher(before.View.Profile.Price, after.View.Profile.Price))
+        {
+            aspects |= ScheduleAspects.Price;
+        }
+
         var hasOtherVenue = !isPlaceCorrection && before.DisplayedPlace.Venue != after.DisplayedPlace.Venue;
         return hasOtherVenue || HasOtherVenue(before, after) ? aspects | ScheduleAspects.Place : aspects;
     }

@@ -230,8 +230,10 @@ internal sealed class SelectedAgenda(
     /// <summary>A course that gives seats to an offering leaves such a day to the offering's own date.</summary>
     private IEnumerable<Occurrence> CancelledCourseDays(ImmutableArray<PlacedActivity> activities) =>
         from activity in activities
-        where activity.View.History is { Dropped.IsEmpty: false }
-        from occurrence in ActivityOccurrences.DroppedDays(activity, now)
+        where activity.View is { History.Dropped.IsEmpty: false } or { MovedFrom: not null }
+        from occurrence in ActivityOccurrences
+            .DroppedDays(activity, now)
+            .Concat(MovedDropIns.VacatedDays(activity, now))
         where occurrence.Day >= selection.From && occurrence.Day <= selection.Until
         where occurrence.Ends > now && IsOccurrenceSelected(occurrence) && !ListsOfferingDate(activity, occurrence.Day)
         select occurrence;

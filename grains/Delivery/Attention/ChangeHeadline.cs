@@ -169,7 +169,8 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
     }
 
     private static bool AffectsAllDays(ScheduleAspects aspects) =>
-        (aspects & (ScheduleAspects.Place | ScheduleAspects.Format | ScheduleAspects.Seat)) != ScheduleAspects.None;
+        (aspects & (ScheduleAspects.Place | ScheduleAspects.Format | ScheduleAspects.Seat | ScheduleAspects.Price))
+        != ScheduleAspects.None;
 
     /// <summary>Without a programme, a gathering over several days is one occurrence.</summary>
     private static bool HasSeveralDays(MailedSchedule schedule) =>

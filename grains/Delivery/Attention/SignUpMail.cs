@@ -24,6 +24,9 @@ internal static class SignUpMail
     /// </summary>
     public const string DuplicateEnded = "registration.duplicate_ended";
 
+    /// <summary>Replaces the confirmation if the same name and mailbox are signed up already.</summary>
+    public const string SignedUpAgain = "registration.signed_up_again";
+
     private const string Seated = "registration.seated";
 
     /// <summary>False if the message would say what no longer holds, or comes after the activity.</summary>
@@ -117,6 +120,10 @@ internal static class SignUpMail
             lead = $"{offer} {lead}";
         }
 
+        var canCancel =
+            type != Thanks
+            && activity.State != ActivityState.Cancelled
+            && registration.State != RegistrationState.Cancelled;
         string[] text =
         [
             lead,
@@ -125,7 +132,7 @@ internal static class SignUpMail
             .. DetailLines(type, schedule, registration, time, place, say),
             .. message is null ? [] : new[] { $"\n{OrganisersMessageHeading(say)}\n{message}" },
             "",
-            DoNotReplyNotice(say),
+            DoNotReplyNotice(canCancel, say),
             .. schedule.Telephone is { } telephone ? new[] { CallUsNotice(telephone, say) } : [],
             "",
         ];
@@ -155,12 +162,18 @@ internal static class SignUpMail
     }
 
     /// <summary>A reply goes to the operator, because a Reply-To would name the centre.</summary>
-    private static string DoNotReplyNotice(PhraseSelector say) =>
-        say[
-            "Svar på denne e-posten kommer ikke fram til arrangøren, så bruk lenken over hvis du vil melde deg av.",
-            "Svar på denne e-posten kjem ikkje fram til arrangøren, så bruk lenka over om du vil melde deg av.",
-            "The organisers will not see replies to this e-mail. Use the link above to cancel."
-        ];
+    private static string DoNotReplyNotice(bool canCancel, PhraseSelector say) =>
+        canCancel
+            ? say[
+                "Svar på denne e-posten kommer ikke fram til arrangøren, så bruk lenken over hvis du vil melde deg av.",
+                "Svar på denne e-posten kjem ikkje fram til arrangøren, så bruk lenka over om du vil melde deg av.",
+                "The organisers will not see replies to this e-mail. Use the link above to cancel."
+            ]
+            : say[
+                "Svar på denne e-posten kommer ikke fram til arrangøren.",
+                "Svar på denne e-posten kjem ikkje fram til arrangøren.",
+                "The organisers will not see replies to this e-mail."
+            ];
 
     /// <summary>Without the centre's name, which would tell others what the appointment is.</summary>
     private static string CallUsNotice(string telephone, PhraseSelector say) =>
@@ -311,6 +324,15 @@ internal static class SignUpMail
                     "You were signed up more than once, so one sign-up was cancelled. This one is still valid:"
                 ]
             ),
+            // If she cancelled a stranger's sign-up herself, the stranger would learn that she has her own.
+            (SignedUpAgain, _) => (
+                say["Påmeldt flere ganger", "Påmeld fleire gonger", "Signed up more than once"],
+                say[
+                    "Du er påmeldt flere ganger med samme navn og e-post. Var det ikke deg, så ring senteret før du endrer noe. Her er den nye:",
+                    "Du er påmeld fleire gonger med same namn og e-post. Var det ikkje deg, så ring senteret før du endrar noko. Her er den nye:",
+                    "This name and address were signed up again. If it was not you, call the centre before you change anything. Here is the new sign-up:"
+                ]
+            ),
             (Cancelled, _) => (
                 say["Avsluttet", "Avslutta", "Sign-up cancelled"],
                 say["Påmeldingen din er avsluttet:", "Påmeldinga di er avslutta:", "Your sign-up has been cancelled:"]
@@ -415,6 +437,11 @@ internal static class SignUpMail
         foreach (var line in isExpected && time is not null ? schedule.ScheduleDetailLines(say) : [])
         {
             yield return line;
+        }
+
+        if (isExpected && schedule.NextOrLastOccurrence.Price() is { } price)
+        {
+            yield return $"{say["Pris", "Price"]}: {price}";
         }
 
         // Not among the first lines: it can name the centre.

@@ -276,7 +276,7 @@ internal sealed class SignUpMailer(
     {
         var activity = schedule.Activity;
         var registrant = signUp.SignedUpPerson;
-        if (type == SignUpMail.Cancelled && !schedule.IsCancelledOrPostponed)
+        if (type is SignUpMail.Cancelled or ParticipantMail.SignedUp && !schedule.IsCancelledOrPostponed)
         {
             var remaining = (await OtherSignUpsOfMailbox(activity.Id, registrant, cancellation))
                 .Where(it => it.Registration is { State: not RegistrationState.Cancelled, IsMuted: false })
@@ -285,7 +285,11 @@ internal sealed class SignUpMailer(
                         .WordsOfName(it.SignedUpPerson.Details!.Name)
                         .SetEquals(ContactComparison.WordsOfName(registrant.Details!.Name))
                 );
-            if (remaining is not null)
+            if (remaining is not null && type == ParticipantMail.SignedUp)
+            {
+                type = SignUpMail.SignedUpAgain;
+            }
+            else if (remaining is not null)
             {
                 type = SignUpMail.DuplicateEnded;
                 signUp = remaining;

@@ -31,8 +31,8 @@ internal static class ParticipationWords
                 : null;
 
         /// <summary>
-        /// When a course meets that has days without it in between, e.g. "8 ganger, tirsdag 7. september kl. 18–20
-        /// til 26. oktober"; null for others.
+        /// When a course meets that has days without it in between, e.g. "8 ganger. Første gang tirsdag 7. september
+        /// kl. 18–20, siste gang 26. oktober"; null for others.
         /// </summary>
         private string? DescribeCourseMeetings(ActivityView activity, DateTimeOffset now)
         {
@@ -45,9 +45,9 @@ internal static class ParticipationWords
                 return null;
             }
 
-            return $"{days.Length} {words["ganger", "gonger", "sessions"]}, "
-                + $"{NorwegianDates.FormatDateTimeRange(days[0].Starts, days[0].Ends, words, now)} "
-                + $"{words.Until} {NorwegianDates.FormatDate(days[^1].Ends - ActivityView.Night, words, now)}";
+            return $"{days.Length} {words["ganger. Første gang", "gonger. Første gong", "sessions. The first is on"]} "
+                + $"{NorwegianDates.FormatDateTimeRange(days[0].Starts, days[0].Ends, words, now)}, "
+                + $"{words["siste gang", "siste gong", "the last on"]} {NorwegianDates.FormatDate(days[^1].Ends - ActivityView.Night, words, now)}";
 
             static int Nights(DateTimeOffset from, DateTimeOffset to) =>
                 (NorwegianDates.ToLocal(to).Date - NorwegianDates.ToLocal(from).Date).Days;

@@ -28,6 +28,8 @@ internal static class OccurrenceWords
         /// </summary>
         public string? DescribeHowToJoin(Occurrence occurrence) => occurrence switch
         {
+            _ when occurrence.MovedTo() is { } starts =>
+                $"{words["Flyttet til", "Flytta til", "Moved to"]} {NorwegianDates.FormatDate(starts, words, occurrence.Starts)}",
             { Cause: OccurrenceCause.Postponed } => words.DisplayName(ActivityState.Postponed),
             { State: OccurrenceState.Cancelled } => words.DisplayName(ActivityState.Cancelled),
             { State: OccurrenceState.RingFirst } => words.RingBefore,

@@ -21,6 +21,9 @@ public sealed record OwnRegistrationModel(
     /// <summary>The occurrences of its days in the agenda.</summary>
     public ImmutableArray<Occurrence> Occurrences { get; init; } = [];
 
+    /// <summary>The code in the address of their calendar.</summary>
+    public string? CalendarCode { get; init; }
+
     /// <summary>False if the installation sends no e-mail.</summary>
     public bool CanSendMail { get; init; }
 

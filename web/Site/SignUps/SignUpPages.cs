@@ -179,6 +179,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         )
         {
             Occurrences = await LoadOccurrences(activity, cancellation),
+            CalendarCode = await grains.Activity(activity.Id).FindCalendarCode(PrivateLink.Of(code), cancellation),
             CanSendMail = mail.IsAvailable,
             Messages = await grains.Activity(activity.Id).ListReceivedMessages(PrivateLink.Of(code), cancellation),
             Actions = [.. actions.ByRegistration()[ownRegistration.Id]],

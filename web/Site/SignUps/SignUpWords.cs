@@ -114,6 +114,10 @@ internal static class SignUpWords
                 $"Ingenting er lagret ennå. Noen har i mellomtiden skrevet «{stored}» i samme felt. Ta med det som skal stå, og lagre på nytt.",
                 $"Ingenting er lagra enno. Nokon har i mellomtida skrive «{stored}» i same felt. Ta med det som skal stå, og lagre på nytt.",
                 $"Nothing has been saved yet. Someone has just written ‘{stored}’ in the same field. Include what should stay, and save again."];
+        public string WasPlannedFor => words["Tid og sted som ikke gjelder lenger:", "Tid og stad som ikkje gjeld lenger:", "Originally planned for:"];
+        public string FullSoWaitingList => words[
+            "fullt, du kommer på venteliste", "fullt, du kjem på venteliste", "full, so you will join the waiting list"];
+        public string OrganisersAddress => words["Adressen til arrangøren:", "Adressa til arrangøren:", "The organiser’s address:"];
         public string YouWillWait => words[
             "Det er fullt nå. Du kommer på venteliste, og får plassen hvis noen melder seg av.",
             "Det er fullt no. Du kjem på venteliste, og får plassen om nokon melder seg av.",

@@ -10,6 +10,7 @@ public static class ScheduleAspectWords
         (ScheduleAspects.Format, "om det er på nett", "om det er på nett", "whether it is online"),
         (ScheduleAspects.State, "om det blir noe av", "om det blir noko av", "whether it will take place"),
         (ScheduleAspects.Seat, "plassen", "plassen", "your place"),
+        (ScheduleAspects.Price, "høyere pris", "høgare pris", "a higher price"),
     ];
 
     /// <summary>Returns e.g. "tid, sted". Other languages than <c>nn</c> and <c>en</c> get Bokmål.</summary>

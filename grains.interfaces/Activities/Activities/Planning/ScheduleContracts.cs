@@ -17,6 +17,9 @@ public enum ScheduleAspects
 
     /// <summary>Their seat, or what they must do to keep it.</summary>
     Seat = 16,
+
+    /// <summary>It costs more.</summary>
+    Price = 32,
 }
 
 /// <summary>What has changed for a participant since they signed up.</summary>

@@ -34,4 +34,21 @@ public interface IActivityPrivateLinks : IGrainWithStringKey
     /// </summary>
     [Alias("find-private-link-created-by-command")]
     Task<string?> FindPrivateLinkCreatedByCommand(Command command, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the code in the address of the caller's own calendar; null without a registration. It opens nothing else,
+    /// and stays when the private links are replaced, so that her calendar goes on following changes.
+    /// </summary>
+    [Alias("find-calendar-code")]
+    Task<string?> FindCalendarCode(Caller by, CancellationToken cancellation);
+
+    /// <summary>Returns what the calendar with this code has to know, also after the participant was erased.</summary>
+    [Alias("read-calendar-seat")]
+    Task<Outcome<CalendarSeat>> ReadCalendarSeat(string code, CancellationToken cancellation);
 }
+
+/// <summary>All that a participant's calendar address tells about her.</summary>
+/// <param name="State">The state of her registration.</param>
+/// <param name="AttendedDays">The days of a course to which she came.</param>
+[GenerateSerializer, Immutable, Alias("calendar-seat")]
+public sealed partial record CalendarSeat(RegistrationState State, ImmutableArray<DateOnly> AttendedDays);

@@ -57,6 +57,9 @@ internal sealed class PrivateLinkCodes(Func<string, string> digest)
     public string CodeCreatedByCommand(RegistrationId id, PrivateLinkKind kind, Command command) =>
         DeriveCode(id, kind, SaltOf(command));
 
+    /// <summary>The code in a participant's calendar address. Calendar services get it, so it is no private link.</summary>
+    public string CalendarCode(RegistrationId id) => digest($"calendar\n{id.Value}")[..32];
+
     /// <summary>The links of a new registration.</summary>
     public StoredLinks CreateFirstLinks(RegistrationId id, PrivateLinkKind sentByMail) =>
         new(CreateStoredLink(id, PrivateLinkKind.Own, ""), CreateStoredLink(id, PrivateLinkKind.Seat, ""), sentByMail);

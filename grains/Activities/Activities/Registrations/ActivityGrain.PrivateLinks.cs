@@ -20,4 +20,21 @@ internal sealed partial class ActivityGrain : IActivityPrivateLinks
 
     public Task<string?> FindPrivateLinkCreatedByCommand(Command command, CancellationToken cancellation) =>
         GetOrCreateParticipants().Links.FindLinkCodeCreatedByCommand(command, cancellation);
+
+    public async Task<string?> FindCalendarCode(Caller by, CancellationToken cancellation)
+    {
+        var own = await registrants.FindOwnRegistrations(Id, by, cancellation);
+        return own is [var first, ..] ? registrants.LinkCodes.CalendarCode(first) : null;
+    }
+
+    public async Task<Outcome<CalendarSeat>> ReadCalendarSeat(string code, CancellationToken cancellation)
+    {
+        var seats = (await LoadCurrent(cancellation))?.State.Seats;
+        if (seats?.All.Values.FirstOrDefault(it => registrants.LinkCodes.CalendarCode(it.Id) == code) is not { } own)
+        {
+            return ActivityRefusals.NotFound;
+        }
+
+        return new CalendarSeat(own.State, own.Days ?? []);
+    }
 }

@@ -249,22 +249,12 @@ public sealed record DeskRequest(
     /// Returns a participant's name with e-mail address or telephone number, from the fields <c>navn</c> and
     /// <c>kontakt</c>.
     /// </summary>
-    public RegistrantDetails ReadRegistrant() =>
-        ReadText("kontakt").Contains('@', StringComparison.Ordinal)
-            ? new(
-                ReadLine("navn", RegistrantDetailsLimits.Name),
-                ReadEmail("kontakt"),
-                Phone: null,
-                Note: null,
-                ExternalId: null
-            )
-            : new(
-                ReadLine("navn", RegistrantDetailsLimits.Name),
-                Email: null,
-                ReadLineOrNull("kontakt", 254),
-                Note: null,
-                ExternalId: null
-            );
+    public RegistrantDetails ReadRegistrant()
+    {
+        var maxLength = ReadText("kontakt").Contains('@') ? MaxPastedAddressLength : RegistrantDetailsLimits.Email;
+        var (email, phone) = TypedContact.Parse(ReadLine("kontakt", maxLength));
+        return new(ReadLine("navn", RegistrantDetailsLimits.Name), email, phone, Note: null, ExternalId: null);
+    }
 
     /// <summary>
     /// Returns a participant's corrected details, from the fields <c>navn</c>, <c>epost</c>, <c>telefon</c> and

@@ -1,0 +1,57 @@
+using System.Reflection;
+using Microsoft.AspNetCore.Http.Metadata;
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Api.Http.Documents;
+using NetworkBackend.Api.Http.Paging;
+
+namespace NetworkBackend.Api.Calendars;
+
+/// <summary>What makes the calendar of an activity one participant's own.</summary>
+/// <param name="Code">The code from her private page; null for the calendar that everybody shares.</param>
+/// <param name="Problem">What is wrong with the query, if anything.</param>
+internal sealed record ParticipantCalendar(string? Code, Problem? Problem)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
+{
+    private const string Parameter = "participant";
+    private const int StepsPerRevision = 3;
+
+    public static ValueTask<ParticipantCalendar?> BindAsync(HttpContext http)
+    {
+        var query = new QueryReader(http);
+        return new(new ParticipantCalendar(query.ReadText(Parameter), query.CombinedErrorsProblem));
+    }
+
+    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
+        builder.DocumentOptionalQueryParameter(
+            Parameter,
+            "The code in the calendar address on a participant's private page. Her dates are cancelled while she has no place."
+        );
+
+    /// <summary>A day that she attended stays.</summary>
+    public static Occurrence CancelIfWithoutSeat(Occurrence occurrence, CalendarSeat seat) =>
+        seat.State is RegistrationState.Cancelled or RegistrationState.Waitlisted
+        && !seat.AttendedDays.Contains(occurrence.Day)
+            ? occurrence with
+            {
+                State = OccurrenceState.Cancelled,
+                Cause = OccurrenceCause.CalledOff,
+            }
+            : occurrence;
+
+    /// <summary>Rises when she gets a place and when she gives it up, although the activity stays the same.</summary>
+    public static int SequenceOf(ActivityView activity, CalendarSeat seat)
+    {
+        var step = seat.State switch
+        {
+            RegistrationState.Waitlisted => 0,
+            RegistrationState.Cancelled => 2,
+            _ => 1,
+        };
+        return (activity.Revision * StepsPerRevision) + step;
+    }
+
+    /// <summary>Calendars refresh themselves from the address in the file.</summary>
+    public string AddCodeTo(string url) => $"{url}{(url.Contains('?') ? '&' : '?')}{Parameter}={Code}";
+}

@@ -1,0 +1,30 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Compares prices as staff write them, such as "150 kr, 50 kr for medlemmer". Pure.</summary>
+internal static partial class PriceComparison
+{
+    /// <summary>True if one of the amounts has risen, or if a new one is above all the earlier ones.</summary>
+    public static bool IsHigher(string? before, string? after)
+    {
+        var earlier = AmountsIn(before);
+        var highest = earlier.DefaultIfEmpty().Max();
+        var later = AmountsIn(after);
+        return later.Length == earlier.Length
+            ? later.Order().Zip(earlier.Order()).Any(it => it.First > it.Second)
+            : later.Any(it => it > highest);
+    }
+
+    private static long[] AmountsIn(string? price) =>
+        [
+            .. from match in AmountPattern().Matches(price ?? "")
+            let digits = string.Concat(match.Groups["kroner"].Value.Where(char.IsAsciiDigit))
+            select long.Parse(digits, CultureInfo.InvariantCulture),
+        ];
+
+    /// <summary>Whole kroner, such as 900 or 1 500. A longer row of digits is an account or a telephone number.</summary>
+    [GeneratedRegex(@"(?<![0-9])(?<kroner>[0-9]{1,3}[\s.,][0-9]{3}|[0-9]{1,5})([.,][0-9]{2})?(?![0-9])")]
+    private static partial Regex AmountPattern();
+}

@@ -1,0 +1,145 @@
+using System.Text;
+using NetworkBackend.Tests.Activities.Access;
+using NetworkBackend.Tests.Desk;
+
+namespace NetworkBackend.Tests.Activities;
+
+[Collection("site")]
+[Trait("Size", "rest")]
+public class ShowingAVisitorWhatChanged(RunningGateway gateway)
+{
+    [Theory, InlineData("cancelled", "Avlyst"), InlineData("postponed", "Utsatt")]
+    public async Task a_form_that_was_open_names_the_cancellation_and_its_reason(string state, string label)
+    {
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
+        using var visitor = await gateway.Visit($"/pamelding/{path.Split('/')[^1]}");
+        await editor.Post($"{path}/shape", new { to = state, reason = "Vannskade" }, IfMatch.Any).IsStatus(200);
+
+        await visitor.Press("Meld meg på", ("navn", "Liv"), ("kontakt", "912 34 567"));
+
+        visitor.Shows($"{label}. Vannskade");
+    }
+
+    [Fact]
+    public async Task the_form_of_a_hybrid_activity_says_that_its_room_is_full()
+    {
+        var hybrid = new
+        {
+            owner = await gateway.CreateCentre(),
+            kind = "course",
+            title = "Kurs",
+            format = "hybrid",
+            starts = TestClock.Now.AddDays(2),
+            ends = TestClock.Now.AddDays(2).AddHours(1),
+            pools = new { physical = new { capacity = 1 }, digital = new { capacity = 9 } },
+            publish = true,
+        };
+        var id = (await gateway.Operator.Post("/v1/activities", hybrid).IsStatus(201)).Text("id");
+        using var first = await gateway.SignUp(id, "Liv", "912 34 567");
+
+        using var form = await gateway.Visit($"/pamelding/{id}");
+
+        var choices = form.Page.QuerySelectorAll("label:has([name=hvordan])");
+        Assert.Equal([true, false], choices.Select(it => it.TextContent.Contains("fullt", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task a_higher_price_is_mailed_and_marked_on_her_page_but_a_lower_one_is_only_shown()
+    {
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
+        await editor.Patch(path, new { price = "150 kr" }, IfMatch.Any).IsStatus(200);
+        var address = gateway.Mailbox("liv");
+        using var liv = await gateway.SignUp(path, "Liv", $"{address} 912 34 567");
+        Assert.Contains("Pris: 150 kr", (await gateway.WaitForMail(address)).Text, StringComparison.Ordinal);
+
+        await editor.Patch(path, new { price = "100 kr" }, IfMatch.Any).IsStatus(200);
+        await liv.Open(liv.Path);
+        liv.Shows("100 kr");
+        liv.ShowsNo("høyere pris");
+
+        await editor.Patch(path, new { price = "900 kr" }, IfMatch.Any).IsStatus(200);
+        var mail = await gateway.WaitForMail(address, 2);
+        await liv.Open(liv.Path);
+        Assert.EndsWith("(høyere pris)", mail.Subject, StringComparison.Ordinal);
+        Assert.Contains("Pris: 900 kr", mail.Text, StringComparison.Ordinal);
+        liv.Shows("høyere pris");
+    }
+
+    [Fact]
+    public async Task her_calendar_is_cancelled_when_she_leaves_and_no_other_is()
+    {
+        var (_, _, path) = await RegisteringByName.Open(gateway, 5);
+        using var liv = await gateway.SignUp(path, "Liv", "912 34 567");
+        using var nils = await gateway.SignUp(path, "Nils", "923 45 678");
+        var calendar = CalendarOf(liv);
+        var shared = calendar.Split('?')[0];
+        var code = calendar.Split('=')[^1];
+        var before = await Read(calendar);
+
+        await liv.Press("Meld meg av");
+
+        var after = await Read(calendar);
+        Assert.Contains("STATUS:CONFIRMED", before, StringComparison.Ordinal);
+        Assert.Contains("STATUS:CANCELLED", after, StringComparison.Ordinal);
+        Assert.Contains(code, after, StringComparison.Ordinal);
+        Assert.True(SequenceIn(after) > SequenceIn(before));
+        Assert.Contains("STATUS:CONFIRMED", await Read(CalendarOf(nils)), StringComparison.Ordinal);
+        Assert.Contains("STATUS:CONFIRMED", await Read(shared), StringComparison.Ordinal);
+        Assert.Null(await gateway.ReadPageBehind($"/pamelding/{path.Split('/')[^1]}/{code}"));
+        await gateway.Public.Get($"{shared}?participant={nils.Path.Split('/')[^1]}").IsStatus(404);
+    }
+
+    [Theory, InlineData("liv HANSEN", true), InlineData("Ola Hansen", false)]
+    public async Task only_the_mailbox_learns_of_a_second_sign_up_with_the_same_name(string name, bool isSaid)
+    {
+        var (_, _, path) = await RegisteringByName.Open(gateway, 5);
+        var address = gateway.Mailbox("liv");
+        using var first = await gateway.SignUp(path, "Liv Hansen", address);
+        var firstMail = await gateway.WaitForMail(address);
+
+        using var second = await gateway.SignUp(path, name, address);
+
+        var secondMail = await gateway.WaitForMail(address, 2);
+        Assert.DoesNotContain("ring senteret", firstMail.Text, StringComparison.Ordinal);
+        Assert.Equal(isSaid, secondMail.Text.Contains("ring senteret", StringComparison.Ordinal));
+        second.ShowsNo("flere ganger");
+    }
+
+    [Fact]
+    public async Task a_moved_drop_in_leaves_a_line_on_its_old_day()
+    {
+        var owner = await gateway.CreateCentre();
+        var dropIn = new
+        {
+            owner,
+            kind = "gathering",
+            title = "Vaffelkveld",
+            format = "physical",
+            access = "walk-in",
+            starts = "2099-01-07T18:00",
+            ends = "2099-01-07T20:00",
+            publish = true,
+        };
+        var id = (await gateway.Operator.Post("/v1/activities", dropIn).IsStatus(201)).Text("id");
+        var moved = new { starts = "2099-01-14T18:00", ends = "2099-01-14T20:00" };
+        await gateway.Operator.Patch($"/v1/activities/{id}", moved, IfMatch.Any).IsStatus(200);
+
+        using var oldWeek = await gateway.Visit($"/tilbud?senter={owner}&uke=2099-01-05");
+        using var newWeek = await gateway.Visit($"/tilbud?senter={owner}&uke=2099-01-12");
+
+        Assert.Equal("Flyttet til 14. januar", oldWeek.Page.QuerySelector(".days .off b")!.TextContent);
+        Assert.Equal("Bare kom", Assert.Single(newWeek.Page.QuerySelectorAll(".days li b")).TextContent);
+    }
+
+    private static string CalendarOf(Visitor participant) =>
+        participant.Page.QuerySelector("a[type='text/calendar']")!.GetAttribute("href")!;
+
+    private static int SequenceIn(string calendar) =>
+        int.Parse(calendar.Split("SEQUENCE:")[1].Split('\r')[0], provider: null);
+
+    private async Task<string> Read(string address)
+    {
+        var reply = await gateway.Public.Get(address).IsStatus(200);
+        return Encoding.UTF8.GetString(reply.Body).Replace("\r\n ", "", StringComparison.Ordinal);
+    }
+}
