@@ -134,6 +134,10 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
     [Alias("get")]
     Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation);
 
+    /// <summary>Returns its centre if it was public when it ended, and has not been erased; otherwise null.</summary>
+    [Alias("find-centre-if-ended")]
+    Task<OrganisationId?> FindCentreIfEnded(CancellationToken cancellation);
+
     /// <summary>
     /// Returns how its present times misstate the days from <paramref name="first"/> until now. Empty for callers
     /// outside its owner.

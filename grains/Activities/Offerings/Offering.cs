@@ -46,6 +46,11 @@ internal sealed partial record Offering
     /// <summary>True while the calendar that it follows does not confirm it.</summary>
     public bool IsUnconfirmed { get; init; }
 
+    /// <summary>True if everybody could see it when it ended, and its texts have not been erased since.</summary>
+    [JsonIgnore]
+    public bool IsEndPublic =>
+        StateBeforeEnd is OfferingState.Published or OfferingState.Paused && HasBeenPublic && MembersOf.IsEmpty;
+
     [JsonIgnore]
     public bool IsOff => State is OfferingState.Paused or OfferingState.Ended;
 

@@ -291,6 +291,9 @@ internal sealed partial class OfferingGrain(
         return isVisible ? await LoadView(current, by, cancellation) : OfferingRefusals.NotFound;
     }
 
+    public async Task<OrganisationId?> FindCentreIfEnded(CancellationToken cancellation) =>
+        (await LoadCurrent(cancellation))?.State is { IsEndPublic: true } offering ? offering.Owner : null;
+
     public async Task<PastDateChanges> ComparePastDates(Caller by, DateOnly first, CancellationToken cancellation)
     {
         var offering = (await LoadCurrent(cancellation))?.State;

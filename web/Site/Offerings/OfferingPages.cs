@@ -39,6 +39,9 @@ public sealed record ShownOffering(
     Door? CentreStatus
 );
 
+/// <summary>The model of the page at an ended offering's address.</summary>
+public sealed record EndedOffering(OrganisationId Centre);
+
 /// <summary>Renders what is on every week.</summary>
 internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
 {
@@ -152,6 +155,11 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         var offering = await grains.Offering(id).Get(Caller.Public, cancellation);
         if (!offering.Succeeded)
         {
+            if (await grains.Offering(id).FindCentreIfEnded(cancellation) is { } centre)
+            {
+                return await renderer.RenderSitePage<EndedOfferingPage>(at, new EndedOffering(centre));
+            }
+
             return offering.Refusal;
         }
 
