@@ -27,16 +27,40 @@ internal sealed partial class SkippedRemovals(
     /// <summary>Every release knows these. They can lack an event, so the backup's own would look skipped.</summary>
     private static readonly ImmutableArray<string> stepsWithoutEvent = ["words-removed", "versions-erased"];
 
-    /// <summary>The ends of the types of events that change nothing which staff have written or decided.</summary>
+    /// <summary>The events that write a public text. Only these stop the repetition of an edit.</summary>
+    private static readonly ImmutableArray<string> editEvents =
+    [
+        "update.edited",
+        "update.revised",
+        "page.written",
+        "centre.changed",
+        "activity.changed",
+        "activity.reshaped",
+        "activity.reason_corrected",
+        "proceedings.written",
+        "recommendations.changed",
+        "recommendations.answered",
+        "consultation.outcome_recorded",
+    ];
+
+    /// <summary>The events that do not stop the repetition of other steps, because they take no step back.</summary>
     private static readonly ImmutableArray<string> routineEvents =
     [
-        ".registered",
-        ".seats_changed",
-        ".private_link_shown",
-        ".registration_closed",
-        ".counted",
-        ".checked",
-        ".tidied",
+        "activity.registered",
+        "activity.seats_changed",
+        "activity.shares_released",
+        "activity.registration_closed",
+        "activity.registrants_forgotten",
+        "activity.private_link_shown",
+        "activity.participants_notified",
+        "activity.message_sent",
+        "activity.schedule_changed",
+        "activity.counted",
+        "offering.counted",
+        "offering.checked",
+        "offering.tidied",
+        "hours.checked",
+        "hours.tidied",
     ];
 
     private static string Release => typeof(SkippedRemovals).Assembly.GetName().Version!.ToString();
@@ -112,11 +136,12 @@ internal sealed partial class SkippedRemovals(
             return [];
         }
 
+        var first = lost.From.ToUnixTimeMilliseconds() * TimeSpan.MicrosecondsPerMillisecond;
+        var last = lost.Until.ToUnixTimeMilliseconds() * TimeSpan.MicrosecondsPerMillisecond;
         var rows = await readModel.Query(
             $"""
-            SELECT number, stream, step, reversed FROM removal WHERE NOT reversed AND NOT repeated
-              AND number BETWEEN {lost.From.ToUnixTimeMilliseconds() * 1000} AND {lost.Until.ToUnixTimeMilliseconds()
-                * 1000}
+            SELECT number, stream, step, reversed FROM removal
+            WHERE NOT reversed AND NOT repeated AND number BETWEEN {first} AND {last}
             """,
             LoggedRemoval.Of,
             cancellation
@@ -127,16 +152,18 @@ internal sealed partial class SkippedRemovals(
     /// <summary>False also for a step that was never lost, because its own event counts as a change.</summary>
     private async Task<bool> IsItemUnchangedSince(LoggedRemoval line, CancellationToken cancellation)
     {
-        var loggedAt = DateTimeOffset.FromUnixTimeMilliseconds(line.SequenceNumber / 1000);
+        var loggedAt = DateTimeOffset.FromUnixTimeMilliseconds(
+            line.SequenceNumber / TimeSpan.MicrosecondsPerMillisecond
+        );
         var events = await readModel.Query(
             $"SELECT type, command FROM journal WHERE stream = {line.Stream} AND at >= {loggedAt}",
             row => (Type: row.Text("type"), Command: row.TextOrNull("command")),
             cancellation
         );
-        return events.All(it => RestoreCommands.IsRepetition(it.Command) || IsRoutine(it.Type));
+        var types = events.Where(it => !RestoreCommands.IsRepetition(it.Command)).Select(it => it.Type);
+        var isEdit = EditedOut.From(Removal.Parse(line.RemovalStep)) is not null;
+        return isEdit ? !types.Any(editEvents.Contains) : types.All(routineEvents.Contains);
     }
-
-    private static bool IsRoutine(string type) => routineEvents.Any(it => type.EndsWith(it, StringComparison.Ordinal));
 
     private static Statement RegisterStatement(LoggedRemoval line, bool isDue) =>
         Statement.Of(

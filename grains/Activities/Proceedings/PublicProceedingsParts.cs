@@ -32,7 +32,7 @@ internal sealed class PublicProceedingsParts : IPublicParts<ActivityProceedings,
         where part.Stored != placeholder.Hash && texts.ContainsKey(part.Stored)
         let text = texts[part.Stored]
         select new PublicPart<ActivityProceedings, ProceedingsEvent>(
-            $"report,{part.Id}",
+            $"{PartKeys.Report},{part.Id}",
             $"{text.Title}\n\n{text.Body}",
             write => write.IsHiding ? Hide(part, write.Now) : null
         );

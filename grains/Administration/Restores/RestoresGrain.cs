@@ -223,10 +223,16 @@ internal sealed class RestoresGrain(
             return null;
         }
 
+        // The item has decided whether it has ended: a withdrawn update may return.
+        if (await items.Find(by, stream, say, cancellation) is not { DeskPath: not null } item)
+        {
+            return null;
+        }
+
         // Only editors read earlier versions.
         HiddenNote hidden = new(HiddenNoteId(stream, key), part, pictures.FirstOrDefault(), files.FirstOrDefault());
-        var note = await EmptiedFieldNote(by, stream, key.Key, say, cancellation);
-        return note is null || by.Role == Role.Reader ? note : note with { Hidden = hidden };
+        var note = await FieldNote(item, stream, key.Key, say, cancellation);
+        return by.Role == Role.Reader ? note : note with { Hidden = hidden };
     }
 
     /// <summary>Null if the item has ended or is gone, so that nobody needs the text.</summary>
@@ -238,12 +244,20 @@ internal sealed class RestoresGrain(
         CancellationToken cancellation
     )
     {
-        if (await items.Find(by, stream, say, cancellation) is not { HasEnded: false, DeskPath: { } page } item)
-        {
-            return null;
-        }
+        return await items.Find(by, stream, say, cancellation) is { HasEnded: false, DeskPath: not null } item
+            ? await FieldNote(item, stream, field, say, cancellation)
+            : null;
+    }
 
+    private async Task<RestoreNote> FieldNote(
+        RestoredItem item,
+        string stream,
+        string field,
+        PhraseSelector say,
+        CancellationToken cancellation
+    )
+    {
         var name = await items.DescribeByKindAndDate(item, stream, say, cancellation);
-        return new RestoreNote(RestoreTaskTypes.Texts, $"{name}: {RestoreWording.FieldName(field, say)}", page);
+        return new(RestoreTaskTypes.Texts, $"{name}: {RestoreWording.FieldName(field, say)}", item.DeskPath!);
     }
 }

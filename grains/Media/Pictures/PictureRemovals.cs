@@ -7,7 +7,7 @@ namespace NetworkBackend.Pictures;
 internal sealed class PictureRemovals : IRemovals<Picture, PictureEvent>
 {
     private const string DescriptionEdited = "description-edited";
-    private const string Field = "alt";
+    private const string Field = PartKeys.Description;
 
     /// <summary>What a change of the description has to log. The event has only a hash of it.</summary>
     public static ImmutableArray<Statement> LogStatements(

@@ -27,7 +27,7 @@ internal sealed class PageParts : IPublicParts<EditablePage, PageEvent>
 
     private static PublicPart<EditablePage, PageEvent> PartOfFile(int place, FileId file)
     {
-        return new($"{PublicParts.File},{file}", file.Value, Write) { File = file };
+        return new($"{PartKeys.File},{file}", file.Value, Write) { File = file };
 
         PartChange<PageEvent> Write(PartWrite<EditablePage> write)
         {

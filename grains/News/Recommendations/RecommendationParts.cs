@@ -8,9 +8,6 @@ namespace NetworkBackend.Recommendations;
 /// </summary>
 internal sealed class RecommendationParts : IPublicParts<ReportRecommendations, RecommendationEvent>
 {
-    private const string Wording = "recommendation";
-    private const string Answer = "answer";
-
     /// <summary>Only the events say whether the report is public.</summary>
     public bool IsPublic(ReportRecommendations state) => true;
 
@@ -42,7 +39,7 @@ internal sealed class RecommendationParts : IPublicParts<ReportRecommendations, 
         item.Entries.Where(it => it.Step == RecommendationStep.Answered).TakeLast(1).Prepend(item.LastWrittenEntry);
 
     private static string KeyOf(Recommendation item, RecommendationHistoryEntry entry) =>
-        $"{(entry.Step == RecommendationStep.Written ? Wording : Answer)},{item.Number}";
+        $"{(entry.Step == RecommendationStep.Written ? PartKeys.Recommendation : PartKeys.Answer)},{item.Number}";
 
     /// <summary>Followers begin anew after a restore, so they need not hear of it.</summary>
     private static PartChange<RecommendationEvent> Hide(

@@ -31,12 +31,8 @@ internal sealed class CentreParts : IPublicParts<Centre, CentreEvent>
     ) =>
         [
             .. PublicParts.ForFields(state, fields, it => it.Profile!, EventWithProfile, placeholderOf: _ => null),
-            .. PublicParts.ForPicture<Centre, CentreEvent>(
-                PublicParts.Picture,
-                state.Profile!.Picture,
-                EventWithPicture
-            ),
-            .. PublicParts.ForPicture<Centre, CentreEvent>("logo", state.Profile.Logo, EventWithLogo),
+            .. PublicParts.ForPicture<Centre, CentreEvent>(PartKeys.Picture, state.Profile!.Picture, EventWithPicture),
+            .. PublicParts.ForPicture<Centre, CentreEvent>(PartKeys.Logo, state.Profile.Logo, EventWithLogo),
         ];
 
     public IEnumerable<Statement> TaskStatements(Centre state, string stream, HiddenPartKey part) =>

@@ -71,7 +71,10 @@ internal sealed class EditedOutParts<TState, TEvent>(
         var (state, version) = journal.LastCommit;
         var texts = await ReadTexts(journal.Stream, state, cancellation);
         PartWrite<TState> hiding = new(state, texts, Text: null, clock.Now()) { IsAtSource = edit.IsAtSource };
-        if (concept?.IsPublic(state) is not true || FindPart(state, texts, edit.Key)?.Write(hiding) is not { } change)
+        if (
+            concept?.MayBecomePublic(state) is not true
+            || FindPart(state, texts, edit.Key)?.Write(hiding) is not { } change
+        )
         {
             return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
@@ -153,7 +156,7 @@ internal sealed class EditedOutParts<TState, TEvent>(
         ];
     }
 
-    /// <summary>Null if staff have written the part again, or the item is no longer public.</summary>
+    /// <summary>Null if staff have written the part again, or the item has ended.</summary>
     private async Task<PartWrite<TState>?> PrepareWriteIfHidden(
         IJournal<TState, TEvent> journal,
         HiddenPartKey key,
@@ -162,7 +165,7 @@ internal sealed class EditedOutParts<TState, TEvent>(
     {
         var state = journal.LastCommit.State;
         var texts = await ReadTexts(journal.Stream, state, cancellation);
-        var isHidden = concept?.IsPublic(state) is true && FindPart(state, texts, key.Key) is null;
+        var isHidden = concept?.MayBecomePublic(state) is true && FindPart(state, texts, key.Key) is null;
         return isHidden ? new(state, texts, Text: null, clock.Now()) : null;
     }
 

@@ -17,6 +17,9 @@ internal interface IPublicParts<TState, TEvent>
     /// <summary>True if others than its staff can read the item, or will without another decision.</summary>
     bool IsPublic(TState state);
 
+    /// <summary>True also for a draft. The backup can be older than the publication before the lost edit.</summary>
+    bool MayBecomePublic(TState state) => IsPublic(state);
+
     /// <summary>False for an event that cannot change what the public reads.</summary>
     bool IsPublicEdit(TEvent change);
 

@@ -8,9 +8,6 @@ namespace NetworkBackend.Shared.Removals;
 /// <summary>The kinds of <see cref="PublicPart{TState, TEvent}"/> that several concepts have.</summary>
 internal static class PublicParts
 {
-    public const string Picture = "picture";
-    public const string File = "file";
-
     /// <summary>Stands in for a hidden text that cannot be empty.</summary>
     public const string Placeholder = "Teksten er skjult etter en teknisk feil.";
 

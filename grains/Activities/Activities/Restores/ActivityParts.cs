@@ -18,6 +18,8 @@ internal sealed class ActivityParts : IPublicParts<Activity, ActivityEvent>
 
     public bool IsPublic(Activity state) => state.IsPublic;
 
+    public bool MayBecomePublic(Activity state) => state.Facts is not null;
+
     public bool IsPublicEdit(ActivityEvent change) =>
         change is ActivityChanged or ActivityReshaped or ActivityReasonCorrected;
 
@@ -33,11 +35,11 @@ internal sealed class ActivityParts : IPublicParts<Activity, ActivityEvent>
         [
             .. PublicParts.ForFields(state, fields, it => it.Facts!.Profile, EventWithProfile, PlaceholderOf),
             .. PublicParts.ForPicture<Activity, ActivityEvent>(
-                PublicParts.Picture,
+                PartKeys.Picture,
                 facts.Profile.Picture,
                 EventWithPicture
             ),
-            new("welcome", facts.Welcome ?? "", WriteWelcome) { EditableAs = NewActivityFields.Welcome },
+            new(PartKeys.Welcome, facts.Welcome ?? "", WriteWelcome) { EditableAs = NewActivityFields.Welcome },
             PartOfSessionTitles(facts.Programme),
             PartOfSpeakers(facts.Programme),
             PartOfReason(state, texts),
@@ -60,7 +62,7 @@ internal sealed class ActivityParts : IPublicParts<Activity, ActivityEvent>
     private static PublicPart<Activity, ActivityEvent> PartOfSessionTitles(ImmutableArray<ShownSession> programme)
     {
         var titles = programme.Select(it => it.Title).Except(["", ErasedTexts.Untitled]);
-        return new("programme.title", string.Join('\n', titles), Write);
+        return new(PartKeys.SessionTitles, string.Join('\n', titles), Write);
 
         PartChange<ActivityEvent>? Write(PartWrite<Activity> write) =>
             WriteSessions(write, programme, (session, earlier) =>
@@ -74,7 +76,7 @@ internal sealed class ActivityParts : IPublicParts<Activity, ActivityEvent>
     private static PublicPart<Activity, ActivityEvent> PartOfSpeakers(ImmutableArray<ShownSession> programme)
     {
         var roles = programme.SelectMany(it => it.Speakers).Select(it => it.Role).Distinct();
-        return new("programme.speakers", string.Join('\n', roles), Write);
+        return new(PartKeys.Speakers, string.Join('\n', roles), Write);
 
         PartChange<ActivityEvent>? Write(PartWrite<Activity> write) =>
             WriteSessions(write, programme, (session, earlier) =>

@@ -20,7 +20,7 @@ internal sealed class ResponseParts : IPublicParts<Consultation, ConsultationEve
     )
     {
         var words = TextHashesOf(state).Where(texts.ContainsKey).Select(it => texts[it].Body);
-        return [new("outcome", string.Join('\n', words), Write)];
+        return [new(PartKeys.Outcome, string.Join('\n', words), Write)];
 
         PartChange<ConsultationEvent> Write(PartWrite<Consultation> write) =>
             new(new OutcomeRecorded(write.IsHiding ? [] : OutcomeOf(state)));

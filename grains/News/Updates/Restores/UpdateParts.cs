@@ -1,4 +1,5 @@
 using NetworkBackend.Files;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 
@@ -7,9 +8,11 @@ namespace NetworkBackend.Updates;
 /// <summary>The texts, pictures, captions, files, byline and links of an update.</summary>
 internal sealed class UpdateParts : IPublicParts<Update, UpdateEvent>
 {
-    public bool IsPublic(Update state) =>
-        (state.Published ?? state.PublishAt) is not null
-        && state is { State: not UpdateState.Merged, IsPermanentlyWithdrawn: false };
+    public bool IsPublic(Update state) => (state.Published ?? state.PublishAt) is not null && MayBecomePublic(state);
+
+    public bool MayBecomePublic(Update state) =>
+        state.State is not (UpdateState.Unknown or UpdateState.Deleted or UpdateState.Merged)
+        && !state.IsPermanentlyWithdrawn;
 
     public bool IsPublicEdit(UpdateEvent change) => change is UpdateEdited or UpdateRevised;
 
@@ -38,14 +41,20 @@ internal sealed class UpdateParts : IPublicParts<Update, UpdateEvent>
     )
     {
         var shown = GalleryTexts.ReadPicture(picture.Id, texts.GetValueOrDefault(picture.Hash ?? "")?.Body);
-        var caption = string.Join('\n', new[] { shown.Caption, shown.Credit }.OfType<string>());
         var uncaptioned = picture with { Hash = null };
 
-        // The caption comes first, so that it is hidden on its own, and never returns unread with its picture.
+        // The texts come first, so that they are hidden on their own, and never return unread with their picture.
         return
         [
-            new($"caption,{picture.Id}", caption, WriteCaption),
-            new($"{PublicParts.Picture},{picture.Id}", picture.Id.Value, WritePicture) { Picture = picture.Id },
+            new($"{PartKeys.Caption},{picture.Id}", shown.Caption ?? "", WriteCaption)
+            {
+                EditableAs = UpdatePictureFields.Caption,
+            },
+            new($"{PartKeys.Credit},{picture.Id}", shown.Credit ?? "", WriteCredit)
+            {
+                EditableAs = UpdatePictureFields.Credit,
+            },
+            new($"{PartKeys.Picture},{picture.Id}", picture.Id.Value, WritePicture) { Picture = picture.Id },
         ];
 
         PartChange<UpdateEvent>? WritePicture(PartWrite<Update> write)
@@ -57,28 +66,47 @@ internal sealed class UpdateParts : IPublicParts<Update, UpdateEvent>
             return pictures.Length > UpdatePicture.Most ? null : PicturesChange(write, pictures);
         }
 
-        PartChange<UpdateEvent>? WriteCaption(PartWrite<Update> write)
+        PartChange<UpdateEvent>? WriteCaption(PartWrite<Update> write) =>
+            PictureTextChange(write, picture.Id, it => it with { Caption = write.Text });
+
+        PartChange<UpdateEvent>? WriteCredit(PartWrite<Update> write) =>
+            PictureTextChange(write, picture.Id, it => it with { Credit = write.Text });
+    }
+
+    /// <summary>Null while the update lacks the picture.</summary>
+    private static PartChange<UpdateEvent>? PictureTextChange(
+        PartWrite<Update> write,
+        PictureId id,
+        Func<UpdatePicture, UpdatePicture> change
+    )
+    {
+        var pictures = write.State.Hashes.Pictures();
+        if (pictures.FirstOrDefault(it => it.Id == id) is not { } current)
         {
-            var current = write.State.Hashes.Pictures();
-            var written = write.IsHiding ? uncaptioned : picture;
-            var pictures = current.Select(it => it.Id == picture.Id ? written : it);
-            return current.Any(it => it.Id == picture.Id) ? PicturesChange(write, [.. pictures]) : null;
+            return null;
         }
+
+        var shown = GalleryTexts.ReadPicture(id, write.Texts.GetValueOrDefault(current.Hash ?? "")?.Body);
+        var (written, texts) = GalleryTexts.ToHashesAndTexts([change(shown)], stored: []);
+        return PicturesChange(write, pictures.Replace(current, written!.Value[0])) with { Texts = texts };
     }
 
     private static IEnumerable<PublicPart<Update, UpdateEvent>> PartsOfAttachments(Attachments attachments)
     {
         foreach (var (place, file) in attachments.Files.Index())
         {
-            yield return new($"{PublicParts.File},{file.Id}", file.Id.Value, it => WriteFile(it, place, file))
+            yield return new($"{PartKeys.File},{file.Id}", file.Id.Value, it => WriteFile(it, place, file))
             {
                 File = file.Id,
             };
         }
 
-        yield return new("byline", attachments.Byline ?? "", WriteByline) { EditableAs = UpdateContentFields.Byline };
-        yield return new("originalUrl", attachments.OriginalUrl ?? "", WriteOriginalUrl);
-        yield return new("media", string.Join('\n', attachments.Media.Select(it => it.Url)), WriteMedia);
+        yield return new(PartKeys.Byline, attachments.Byline ?? "", WriteByline)
+        {
+            EditableAs = UpdateContentFields.Byline,
+        };
+        yield return new(PartKeys.OriginalUrl, attachments.OriginalUrl ?? "", WriteOriginalUrl);
+        yield return new(PartKeys.Media, string.Join('\n', attachments.Media.Select(it => it.Url)), WriteMedia);
 
         PartChange<UpdateEvent> WriteMedia(PartWrite<Update> write) =>
             AttachmentsChange(write, it => it with { Media = write.IsHiding ? [] : attachments.Media });

@@ -90,6 +90,28 @@ public class HidingWhatWasEditedOut
         await AssertShown(server, editedBeforeBackup, "En deltaker forteller.");
     }
 
+    [Theory, OnDatabases]
+    public async Task a_draft_in_the_backup_loses_the_words_that_were_edited_out_after_its_publication(
+        DatabaseKind kind
+    )
+    {
+        await using var server = await RestartedServer.Start(kind);
+        var owner = await server.Gateway.CreateCentre();
+        var update = await server.Make(
+            "/v1/updates",
+            ExampleItems.Update(owner, "Ett år rusfri", $"{Name} forteller.")
+        );
+        await server.BackUp();
+        await server.Do("POST", $"{update}/publish");
+        await Edit(server, update, "En deltaker forteller.");
+
+        await server.Restore();
+
+        var notes = await server.Service<IGrainFactory>().Restores.Notes(Caller.System, new(owner), "nb", default);
+        Assert.Single(notes, it => it.Hidden?.Part.Text == $"{Name} forteller.");
+        Assert.DoesNotContain(Name, await server.ReadText(update), StringComparison.Ordinal);
+    }
+
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_upgrade_after_a_rollback_repeats_skipped_lines_of_unchanged_items_only(DatabaseKind kind)
     {
@@ -100,7 +122,10 @@ public class HidingWhatWasEditedOut
         var withdrawn = await Publish(server, owner);
         var editedBeforeBackup = await Publish(server, owner);
         await Edit(server, editedBeforeBackup, "En deltaker forteller.");
+        var activity = await server.CreateActivity(owner, days: 10);
+        await server.Do("PATCH", activity, new { summary = $"{Name} leder." });
         await server.BackUp();
+        await server.Do("PATCH", activity, new { summary = "Vi leder." });
         await Edit(server, unchanged, "En deltaker forteller.");
         await Edit(server, changed, "En deltaker forteller.");
         await server.Do("POST", $"{withdrawn}/withdraw", new { reason = "Feil" });
@@ -116,15 +141,17 @@ public class HidingWhatWasEditedOut
         );
         await server.Service<IEventStore>().Write([register], server.Clock.GetUtcNow(), default);
         await Edit(server, changed, $"{Name} forteller gjerne.");
+        await server.Enter(activity, "kari");
 
         await server.Upgrade(erasures);
 
+        Assert.DoesNotContain(Name, await ReadPublic(server, activity), StringComparison.Ordinal);
         Assert.DoesNotContain(Name, await ReadPublic(server, unchanged), StringComparison.Ordinal);
         Assert.Equal("withdrawn", await server.ReadState(withdrawn));
         await AssertShown(server, changed, $"{Name} forteller gjerne.");
         await AssertShown(server, editedBeforeBackup, "En deltaker forteller.");
         var notes = await server.Service<IGrainFactory>().Restores.Notes(Caller.System, new(owner), "nb", default);
-        Assert.Single(notes, it => it.Hidden is not null);
+        Assert.Equal(2, notes.Count(it => it.Hidden is not null));
 
         await Edit(server, unchanged, "En gjest forteller.");
         var events = await CountEventsOfUpdates(server);

@@ -12,7 +12,7 @@ internal static class RestoreMessages
         "The clock has changed again. Check the new time.");
 
     public static DeskMessage ShownAgain { get; } =
-        new("vist-igjen-ok", "Nå vises det igjen.", "No blir det vist att.", "It is back on the site.");
+        new("vist-igjen-ok", "Det er satt inn igjen.", "Det er sett inn att.", "It has been put back.");
 
     public static DeskMessage Checked { get; } =
         new("sjekket-ok", "Oppgaven er merket som gjort.", "Oppgåva er merkt som gjord.", "Task marked as done.");

@@ -34,18 +34,26 @@ internal static class RestoreWords
             "Reminders will ask participants to call first until you have finished checking, for up to a week."];
         public string RestoreIsChecked => words["Vi har sjekket", "Vi har sjekka", "Mark as checked"];
         public string EmptiedFieldsLead => words[
-            "Noen fjernet ord, bilder eller filer her etter at kopien ble tatt. Det kan ha vært noen som ba om det, så dette vises ikke nå. Ta bort det som ikke skal stå, før du viser noe igjen. Mangler knappen, så åpne lenken og skriv teksten på nytt.",
-            "Nokon fjerna ord, bilete eller filer her etter at kopien vart teken. Det kan ha vore nokon som bad om det, så dette blir ikkje vist no. Ta bort det som ikkje skal stå, før du viser noko att. Manglar knappen, så opne lenka og skriv teksten på nytt.",
-            "Words, photos or files were removed here after the backup was made, perhaps at someone's request, so these are off the site for now. Take out anything that should not be public before you show it again. If there is no button, follow the link and re-enter the text."];
-        public string HiddenText => words["Skjult tekst", "Skjult tekst", "Hidden text"];
-        public string ShowHiddenPartAgain => words[
-            "Vis på nettstedet igjen",
-            "Vis på nettstaden att",
-            "Show on the site again"];
+            "Noen fjernet ord, bilder eller filer her etter at kopien ble tatt. Det kan ha vært noen som ba om det, så dette vises ikke nå. Det du setter inn igjen i noe som er publisert, kan alle se med en gang. Mangler knappen, så åpne lenken og skriv teksten på nytt.",
+            "Nokon fjerna ord, bilete eller filer her etter at kopien vart teken. Det kan ha vore nokon som bad om det, så dette blir ikkje vist no. Det du set inn att i noko som er publisert, kan alle sjå med ein gong. Manglar knappen, så opne lenka og skriv teksten på nytt.",
+            "Words, photos or files were removed here after the backup was made, perhaps at someone's request, so these are off the site for now. Anything you put back into a published item is public straight away. If there is no button, follow the link and re-enter the text."];
+        public string HiddenText => words[
+            "Skjult tekst. Ta bort det som ikke skal stå",
+            "Skjult tekst. Ta bort det som ikkje skal stå",
+            "Hidden text. Take out anything that should not be public"];
+        public string HiddenTextIsNotEditable => words[
+            "Dette kan du ikke rette her. Skal noe bort, så åpne lenken over og skriv det på nytt.",
+            "Dette kan du ikkje rette her. Skal noko bort, så opne lenka over og skriv det på nytt.",
+            "You cannot edit this here. If anything must go, follow the link above and re-enter it."];
+        public string PutHiddenPartBack => words["Sett inn igjen", "Set inn att", "Put it back"];
+        public string PutHiddenPartBackUnchanged => words[
+            "Sett inn uendret",
+            "Set inn uendra",
+            "Put it back unchanged"];
         public string RestStaysHidden => words[
-            "Det du ikke har vist igjen eller skrevet på nytt, blir borte fra nettstedet.",
-            "Det du ikkje har vist att eller skrive på nytt, blir borte frå nettstaden.",
-            "Anything you have not shown again or re-entered stays off the site."];
+            "Det du ikke har satt inn igjen eller skrevet på nytt, blir borte fra nettstedet.",
+            "Det du ikkje har sett inn att eller skrive på nytt, blir borte frå nettstaden.",
+            "Anything you have not put back or re-entered stays off the site."];
         public string HiddenTextIsEmpty => words[
             "Teksten er tom, så den er fortsatt skjult. Skriv det som skal vises.",
             "Teksten er tom, så han er framleis skjult. Skriv det som skal visast.",
