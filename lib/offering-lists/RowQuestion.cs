@@ -19,8 +19,17 @@ public enum Unclear
     /// <summary>"18–20 eller 16–23": a cell of a plan has other hours than its row.</summary>
     TwoTimes,
 
-    /// <summary>A date, but not whether it returns every week.</summary>
+    /// <summary>A date beside other dates or times, or beside words which say that it returns.</summary>
     OneDate,
+
+    /// <summary>A date is not on the weekday beside it.</summary>
+    OtherWeekday,
+
+    /// <summary>The row may be about something of the same name that the centre has, or about something new.</summary>
+    WhichNamesake,
+
+    /// <summary>The row would move a whole course, change a group's single date, or call something off.</summary>
+    ChangeOnItsPage,
 
     /// <summary>Excel makes a date of "10-12".</summary>
     TimeAsDate,

@@ -17,8 +17,8 @@ public enum RemarkKind
     /// <summary>The row names no town, so it got the centre's.</summary>
     TownOfCentre,
 
-    /// <summary>The row names no address, so it got the centre's.</summary>
-    AddressOfCentre,
+    /// <summary>The row has only a start, so it lasts as long as the group does now.</summary>
+    LengthKept,
 
     /// <summary>The town after a street address is far from the centre.</summary>
     FarAway,
@@ -28,9 +28,6 @@ public enum RemarkKind
 
     /// <summary>The row says that it does not take place. It is left out unless somebody takes it in.</summary>
     CalledOff,
-
-    /// <summary>The centre has an offering of this name at other times.</summary>
-    HasOtherTimes,
 }
 
 /// <summary>A remark about a row.</summary>

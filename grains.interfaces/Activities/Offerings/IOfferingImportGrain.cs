@@ -1,44 +1,46 @@
+using NetworkBackend.Agendas;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Offerings;
 
-/// <summary>How an offering in a list compares with those that its centre has.</summary>
-public enum OfferingMatch
-{
-    /// <summary>The centre has none with its name.</summary>
-    New,
-
-    /// <summary>The centre has one with its name, at other times or in another place.</summary>
-    Namesake,
-
-    /// <summary>The centre has it already, or the list has it further up.</summary>
-    Duplicate,
-}
-
-/// <summary>An offering to import.</summary>
+/// <summary>An offering to add.</summary>
 /// <param name="Id">The id that it gets. A repeated command gives the same one.</param>
 /// <param name="Facts">What the centre says about it.</param>
 [GenerateSerializer, Immutable, Alias("listed-offering")]
 public sealed partial record ListedOffering(OfferingId Id, OfferingFacts Facts);
 
-/// <summary>Adds the offerings that a centre does not have yet. Keyed by <see cref="OrganisationId"/>.</summary>
+/// <summary>How a list wants one group or one activity to be. With a title, it is new.</summary>
+/// <param name="Id">The id of the offering or the activity. A repeated command gives a new one the same id.</param>
+/// <param name="Group">The wanted group; null for an activity.</param>
+/// <param name="Activity">The wanted activity; null for a group.</param>
+[GenerateSerializer, Immutable, Alias("list-entry")]
+public sealed partial record ListEntry(string Id, WantedOffering? Group, WantedActivity? Activity)
+{
+    /// <summary>The changes to an existing item that staff have ticked.</summary>
+    [Id(0)]
+    public ImmutableArray<ProgrammeField> Ticked { get; init; } = [];
+}
+
+/// <summary>Brings a centre's programme in line with a list. Keyed by <see cref="OrganisationId"/>.</summary>
 [Alias("offering-import"), GrainKey<OrganisationId>('o')]
 public interface IOfferingImportGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Creates each offering, or refuses it alone, e.g. with <c>offering.duplicate</c>. For the centre's editors.
-    /// Once begun, it goes on without its caller. After a crash, the same list adds only what is missing.
+    /// Saves each entry, or refuses it alone. A new one that the centre has got meanwhile counts as saved. For the
+    /// centre's editors. Once begun, it goes on without its caller. After a crash, the same list saves what is missing.
     /// </summary>
-    /// <returns>One result for each offering, in the same order.</returns>
+    /// <returns>For each entry in the same order, why it was refused; null if it was saved.</returns>
     [Alias("import"), ResponseTimeout("00:01:00")]
-    Task<ImmutableArray<Outcome<OfferingView>>> Import(
+    Task<ImmutableArray<Refusal?>> Import(
         Command command,
-        ImmutableArray<ListedOffering> list,
-        bool publish,
+        ImmutableArray<ListEntry> list,
         CancellationToken cancellation
     );
 
-    /// <summary>The same for one offering. Its command is that of <see cref="IOfferingGrain.Create"/>.</summary>
+    /// <summary>
+    /// Creates an offering, or refuses it with <c>offering.duplicate</c>. Its command is that of
+    /// <see cref="IOfferingGrain.Create"/>.
+    /// </summary>
     [Alias("add"), ResponseTimeout("00:01:00")]
     Task<Outcome<OfferingView>> Add(
         Command command,
@@ -48,12 +50,12 @@ public interface IOfferingImportGrain : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Compares a list with the offerings that the caller may see. It only reads, so it waits for no import.
+    /// Compares entries with the items that they name, in the same order. It only reads, so it waits for no import.
     /// </summary>
     [Alias("compare"), AlwaysInterleave]
-    Task<ImmutableArray<OfferingMatch>> Compare(
+    Task<ImmutableArray<Outcome<ProgrammeComparison>>> Compare(
         Caller by,
-        ImmutableArray<OfferingFacts> list,
+        ImmutableArray<ListEntry> list,
         CancellationToken cancellation
     );
 }

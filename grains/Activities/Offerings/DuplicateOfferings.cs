@@ -1,42 +1,46 @@
 using System.Globalization;
+using NetworkBackend.Agendas;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
 
-/// <summary>Finds the offerings in a list that the centre has already, or that the list has twice. Pure.</summary>
+/// <summary>
+/// Says whether a centre has an offering already. The same name and time in another town, in the other weeks or in
+/// another term is another offering. Pure.
+/// </summary>
 internal static class DuplicateOfferings
 {
     private const int DaysOfWeek = 7;
 
-    /// <summary>
-    /// The same name and time in another town, in the other weeks or in another term is another offering.
-    /// </summary>
-    public static ImmutableArray<OfferingMatch> Find(
-        ImmutableArray<OfferingFacts> list,
-        IEnumerable<OfferingFacts> storedFacts,
-        DateOnly today
-    )
+    /// <summary>The address does not count, because staff may have corrected it.</summary>
+    public static bool Contain(IEnumerable<OfferingView> stored, OfferingFacts facts, DateOnly today) =>
+        stored.Any(it =>
+            facts.Texts.Any(text => HasTitleAndTimes(it.Facts, text.Title, facts.Times, today))
+            && string.Equals(it.Facts.Place.Town, facts.Place.Town, StringComparison.OrdinalIgnoreCase)
+        );
+
+    /// <summary>For a list's new group, which staff have seen beside its namesakes. So its whole place counts.</summary>
+    public static bool Contain(IEnumerable<OfferingView> stored, WantedOffering wanted, DateOnly today)
     {
-        ComparableOffering[] rows = [.. list.Select(it => new ComparableOffering(it))];
-        ComparableOffering[] current =
-        [
-            .. storedFacts.Where(it => !(it.Times.Until < today)).Select(it => new ComparableOffering(it)),
-        ];
-
-        // In one list, another address is another offering. But staff may have corrected that of a stored one,
-        // so one whose address is in no row stands for any address.
-        ComparableOffering[] moved = [.. current.Where(it => !rows.Any(it.IsSameAs))];
-        return [.. rows.Select(Match)];
-
-        OfferingMatch Match(ComparableOffering row, int index)
+        if (wanted is not { Title: { } title, Place: { } place })
         {
-            if (current.Concat(rows.Take(index)).Any(row.IsSameAs) || moved.Any(row.IsSameExceptAddress))
-            {
-                return OfferingMatch.Duplicate;
-            }
-
-            return current.Any(row.SharesNameWith) ? OfferingMatch.Namesake : OfferingMatch.New;
+            return false;
         }
+
+        WeeklyTimes times = new(wanted.Times ?? [], Exceptions: [], wanted.Period?.From, wanted.Period?.Until);
+        return stored
+            .Select(it => it.Facts)
+            .Where(it => (it.Place.Town, it.Place.Venue, it.Place.Address) == (place.Town, place.Venue, place.Address))
+            .Any(it => HasTitleAndTimes(it, title, times, today));
+    }
+
+    private static bool HasTitleAndTimes(OfferingFacts stored, string title, WeeklyTimes times, DateOnly today)
+    {
+        var own = stored.Times with { Times = stored.Times.NotEndedOn(today) };
+        var isOtherTerm = own.Until < today || own.Until < times.From || times.Until < own.From;
+        return !isOtherTerm
+            && stored.Texts.Any(it => NormaliseTitle(it.Title) == NormaliseTitle(title))
+            && ScheduleKey(own) == ScheduleKey(times);
     }
 
     private static string NormaliseTitle(string title) =>
@@ -51,7 +55,7 @@ internal static class DuplicateOfferings
             (
                 from time in times.Times
                 from day in time.Days
-                let week = (times.From?.DayNumber ?? 0) / DaysOfWeek % Math.Max(1, time.Every)
+                let week = ((time.From ?? times.From)?.DayNumber ?? 0) / DaysOfWeek % Math.Max(1, time.Every)
                 select string.Create(
                     CultureInfo.InvariantCulture,
                     $"{(int)day} {time.Starts:HHmm}-{time.Ends:HHmm} {week}/{time.Every} {time.OfMonth}"
@@ -60,25 +64,4 @@ internal static class DuplicateOfferings
                 .Distinct()
                 .Order(StringComparer.Ordinal)
         );
-
-    /// <summary>An offering in the form that is compared.</summary>
-    private sealed class ComparableOffering(OfferingFacts facts)
-    {
-        private readonly HashSet<string> _names = [.. facts.Texts.Select(it => NormaliseTitle(it.Title))];
-        private readonly string _schedule = ScheduleKey(facts.Times);
-        private readonly WeeklyTimes _times = facts.Times;
-        private readonly OfferingPlace _place = facts.Place;
-
-        public bool SharesNameWith(ComparableOffering other) => _names.Overlaps(other._names);
-
-        public bool IsSameAs(ComparableOffering other) =>
-            _place.Address == other._place.Address && IsSameExceptAddress(other);
-
-        public bool IsSameExceptAddress(ComparableOffering other) =>
-            _schedule == other._schedule
-            && SharesNameWith(other)
-            && string.Equals(_place.Town, other._place.Town, StringComparison.OrdinalIgnoreCase)
-            && !(_times.Until < other._times.From)
-            && !(other._times.Until < _times.From);
-    }
 }

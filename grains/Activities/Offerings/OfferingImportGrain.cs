@@ -1,11 +1,13 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Offerings;
 
-/// <summary>Creates a centre's offerings from a list, and leaves out duplicates.</summary>
+/// <summary>Sends the entries of a centre's list to their offerings and activities, and leaves out duplicates.</summary>
 /// <remarks>
 /// Not reentrant: of two colleagues who send the same list, the second must see what the first has added.
-/// It stores nothing, because the offerings themselves say how far an import came.
+/// It stores nothing, because the items themselves say how far an import came.
 /// </remarks>
 [GrainType("offering-import")]
 internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOfferingImportGrain
@@ -15,64 +17,106 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
 
     private OrganisationId CentreId => new(GrainAccess.IdOf(this.GetPrimaryKeyString()));
 
-    public Task<ImmutableArray<Outcome<OfferingView>>> Import(
+    private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
+
+    /// <remarks>Cannot be cancelled: a browser that leaves must not leave half a list behind.</remarks>
+    public async Task<ImmutableArray<Refusal?>> Import(
         Command command,
-        ImmutableArray<ListedOffering> list,
-        bool publish,
+        ImmutableArray<ListEntry> list,
         CancellationToken cancellation
-    ) => CreateMissingOfferings(command.By, list, publish, id => command.Step(id.Value));
+    )
+    {
+        var storedOfferings = await LoadCurrentOfferings(command.By);
+        return await ForEachInBatches(list, async entry =>
+        {
+            var isDuplicate = entry.Group is { } group
+                ? DuplicateOfferings.Contain(storedOfferings, group, Today)
+                : await HasActivity(command.By, entry.Activity!);
+            return isDuplicate ? null : await Reconcile(command.Step(entry.Id), entry);
+        });
+    }
 
     public async Task<Outcome<OfferingView>> Add(
         Command command,
         ListedOffering offering,
         bool publish,
         CancellationToken cancellation
-    ) => (await CreateMissingOfferings(command.By, [offering], publish, _ => command))[0];
-
-    public async Task<ImmutableArray<OfferingMatch>> Compare(
-        Caller by,
-        ImmutableArray<OfferingFacts> list,
-        CancellationToken cancellation
-    ) => FindDuplicates(list, await LoadStoredOfferings(by, cancellation));
-
-    /// <summary>Cannot be cancelled: a browser that leaves must not leave half a list behind.</summary>
-    private async Task<ImmutableArray<Outcome<OfferingView>>> CreateMissingOfferings(
-        Caller by,
-        ImmutableArray<ListedOffering> list,
-        bool publish,
-        Func<OfferingId, Command> commandFor
     )
     {
-        // Others are refused by each offering, and learn nothing about duplicates.
-        var storedOfferings = by.MayEditFor(CentreId) ? await LoadStoredOfferings(by, CancellationToken.None) : [];
-        var matches = FindDuplicates([.. list.Select(it => it.Facts)], storedOfferings);
-        List<Outcome<OfferingView>> results = [];
-        foreach (var batch in list.Zip(matches).Chunk(AtOnce))
+        var (id, facts) = offering;
+        var storedOfferings = await LoadCurrentOfferings(command.By);
+        var isRepeatedCommand = storedOfferings.Exists(it => it.Id == id);
+        return !isRepeatedCommand && DuplicateOfferings.Contain(storedOfferings, facts, Today)
+            ? OfferingRefusals.Duplicate
+            : await GrainFactory.Offering(id).Create(command, CentreId, facts, publish, CancellationToken.None);
+    }
+
+    public Task<ImmutableArray<Outcome<ProgrammeComparison>>> Compare(
+        Caller by,
+        ImmutableArray<ListEntry> list,
+        CancellationToken cancellation
+    )
+    {
+        Reconciliation fromList = new(CentreId, ProgrammeSender.List);
+        return ForEachInBatches(list, entry =>
+            entry.Group is { } group
+                ? GrainFactory.Offering(new OfferingId(entry.Id)).CompareWithWanted(by, fromList, group, cancellation)
+                : GrainFactory
+                    .Activity(new ActivityId(entry.Id))
+                    .CompareWithWanted(by, fromList, entry.Activity!, cancellation)
+        );
+    }
+
+    private static async Task<ImmutableArray<T>> ForEachInBatches<T>(
+        ImmutableArray<ListEntry> list,
+        Func<ListEntry, Task<T>> send
+    )
+    {
+        List<T> results = [];
+        foreach (var batch in list.Chunk(AtOnce))
         {
-            results.AddRange(await Task.WhenAll(batch.Select(it => Create(it.First, it.Second))));
+            results.AddRange(await Task.WhenAll(batch.Select(send)));
         }
 
         return [.. results];
-
-        async Task<Outcome<OfferingView>> Create(ListedOffering listed, OfferingMatch match)
-        {
-            var (id, facts) = listed;
-            var isRepeatedCommand = storedOfferings.Exists(it => it.Id == id);
-            return match == OfferingMatch.Duplicate && !isRepeatedCommand
-                ? OfferingRefusals.Duplicate
-                : await GrainFactory
-                    .Offering(id)
-                    .Create(commandFor(id), CentreId, facts, publish, CancellationToken.None);
-        }
     }
 
-    private ImmutableArray<OfferingMatch> FindDuplicates(
-        ImmutableArray<OfferingFacts> list,
-        List<OfferingView> storedOfferings
-    )
+    private async Task<Refusal?> Reconcile(Command command, ListEntry entry)
     {
-        var current = storedOfferings.Where(it => it.State != OfferingState.Ended).Select(it => it.Facts);
-        return DuplicateOfferings.Find(list, current, Oslo.DayOf(clock.GetUtcNow()));
+        Reconciliation fromList = new(CentreId, ProgrammeSender.List) { Ticked = entry.Ticked };
+        var outcome = entry.Group is { } group
+            ? await GrainFactory
+                .Offering(new OfferingId(entry.Id))
+                .Reconcile(command, fromList, group, CancellationToken.None)
+            : await GrainFactory
+                .Activity(new ActivityId(entry.Id))
+                .Reconcile(command, fromList, entry.Activity!, CancellationToken.None);
+        return outcome.Refusal;
+    }
+
+    /// <summary>True if the centre has an activity with a new one's title, start and place.</summary>
+    private async Task<bool> HasActivity(Caller by, WantedActivity wanted)
+    {
+        if (wanted is not { Title: { } title, Time.Starts.Local: { } local } || !by.MayEditFor(CentreId))
+        {
+            return false;
+        }
+
+        var starts = Oslo.InstantOfLocalTime(local);
+        ActivityFilter filter = new(CentreId, Network: null, Kind: null, State: null, starts, starts.AddMinutes(1));
+        var found = await GrainFactory.ActivityQueries.List(by, filter, before: null, PageSize, CancellationToken.None);
+        return found.Any(it =>
+            it.State != ActivityState.Cancelled
+            && it.Profile.Title.Equals(title, StringComparison.OrdinalIgnoreCase)
+            && (it.Profile.Place ?? "").StartsWith(wanted.Place ?? "", StringComparison.Ordinal)
+        );
+    }
+
+    /// <summary>Others than its editors are refused by each offering, and learn nothing about duplicates.</summary>
+    private async Task<List<OfferingView>> LoadCurrentOfferings(Caller by)
+    {
+        var offerings = by.MayEditFor(CentreId) ? await LoadStoredOfferings(by, CancellationToken.None) : [];
+        return offerings.FindAll(it => it.State != OfferingState.Ended);
     }
 
     private async Task<List<OfferingView>> LoadStoredOfferings(Caller by, CancellationToken cancellation)

@@ -8,7 +8,7 @@ namespace NetworkBackend.Lists.Rows;
 
 /// <summary>What staff have said about a place.</summary>
 /// <param name="IsInHouse">True if it is in the centre's own house.</param>
-/// <param name="Address">The address of a place elsewhere; null if people get it when they make contact.</param>
+/// <param name="Address">The address of a place elsewhere; null in the house.</param>
 public sealed record PlaceAnswer(bool IsInHouse, string? Address = null)
 {
     /// <summary>The town of a place elsewhere; null if only its address says that.</summary>
@@ -21,11 +21,11 @@ public sealed record PlaceAnswer(bool IsInHouse, string? Address = null)
 /// </summary>
 public sealed class KnownPlaces
 {
-    private readonly Dictionary<string, PlaceAnswer> _answers = [];
+    private readonly ILookup<string, PlaceAnswer> _answers;
 
-    private KnownPlaces() { }
+    private KnownPlaces(ILookup<string, PlaceAnswer> answers) => _answers = answers;
 
-    /// <summary>Where items disagree about a place, the one that changed last decides.</summary>
+    /// <summary>Collects what a centre's items say about their places.</summary>
     /// <param name="centreAddress">The address of the centre's house; null if it has given none.</param>
     public static KnownPlaces Of(
         OrganisationId centre,
@@ -40,21 +40,20 @@ public sealed class KnownPlaces
         var ofActivities = activities.Select(it =>
             (it.Changed, Name: it.Profile.Place?.Split(',')[0], Answer: FindAnswer(it, centre))
         );
-
-        KnownPlaces places = new();
-        foreach (var (_, name, answer) in ofOfferings.Concat(ofActivities).OrderBy(it => it.Changed))
-        {
-            if (name is not null && answer is not null)
-            {
-                places._answers[Names.Normalise(name)] = answer;
-            }
-        }
-
-        return places;
+        var latestFirst = ofOfferings
+            .Concat(ofActivities)
+            .Where(it => it is { Name: not null, Answer: not null })
+            .OrderByDescending(it => it.Changed);
+        return new(latestFirst.ToLookup(it => Names.Normalise(it.Name!), it => it.Answer!));
     }
 
-    /// <summary>Returns the answer about a place; null if nobody has given one.</summary>
-    public PlaceAnswer? Find(string place) => _answers.GetValueOrDefault(Names.Normalise(place));
+    /// <summary>Returns the answer about a place; null if nobody has given one, or if items disagree.</summary>
+    public PlaceAnswer? Find(string place)
+    {
+        var answers = _answers[Names.Normalise(place)];
+        var streets = answers.DistinctBy(it => Names.Normalise(it.Address?.Split(',')[0] ?? ""));
+        return streets.ToArray() is [var only] ? only : null;
+    }
 
     /// <summary>An address that is not public must not reach a new public group.</summary>
     private static PlaceAnswer? FindAnswer(OfferingView offering, OrganisationId centre, string? centreAddress)
@@ -69,7 +68,7 @@ public sealed class KnownPlaces
         var isPublic =
             offering.State is OfferingState.Published or OfferingState.Paused
             && offering.Facts.MembersOf is null or { IsEmpty: true };
-        var isElsewhere = place is { Town: not null, Location.Kind: LocationKind.Elsewhere };
+        var isElsewhere = place is { Town: not null, Address: not null, Location.Kind: LocationKind.Elsewhere };
         return isPublic && isElsewhere ? new(IsInHouse: false, place.Address) { Town = place.Town } : null;
     }
 
@@ -84,8 +83,11 @@ public sealed class KnownPlaces
 
         var isPublic = !activity.IsUnlisted && activity.State != ActivityState.Proposed;
         var parts = profile.Place?.Split(',', 2, StringSplitOptions.TrimEntries);
-        return isPublic && profile.Location == Location.Elsewhere && parts is [_, var address]
-            ? new(IsInHouse: false, address)
-            : null;
+        if (!isPublic || profile.Location != Location.Elsewhere || parts is not [var name, var address])
+        {
+            return null;
+        }
+
+        return !name.Any(char.IsDigit) && address.Any(char.IsDigit) ? new(IsInHouse: false, address) : null;
     }
 }

@@ -1,6 +1,9 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
+using NetworkBackend.Lists.Matching;
+using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Lists.Rows;
@@ -28,11 +31,21 @@ internal sealed record RowPlace(
     OfferingPlace? Place,
     RowQuestion? Question = null,
     params ImmutableArray<RowRemark> Remarks
-);
+)
+{
+    /// <summary>True if only staff can say whether it is in the house. It has no address until they do.</summary>
+    public bool NeedsAnswer { get; init; }
+}
 
 /// <summary>Finds where rows take place. Only what is on the centre's own premises gets the centre's address.</summary>
 /// <param name="towns">The answers of the register for the texts that had to be looked up.</param>
-internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyDictionary<string, KnownTown> towns)
+/// <param name="findAnswer">Returns what staff have said about a place; null if they have said nothing.</param>
+internal sealed partial class RowPlaceResolver(
+    OrganisationId centreId,
+    CentreProfile? centre,
+    IReadOnlyDictionary<string, KnownTown> towns,
+    Func<string, PlaceAnswer?> findAnswer
+)
 {
     /// <summary>In kilometres. Beyond it, "Stranda" is more likely a beach than the municipality.</summary>
     private const int Near = 60;
@@ -88,6 +101,22 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
             );
         }
 
+        var answer = address.Length == 0 ? findAnswer(place) : null;
+        if (answer is { IsInHouse: false } && IsAboutTown(answer, town))
+        {
+            return Locate(place, answer.Address ?? "", answer.Town ?? town, around, isElsewhere: true);
+        }
+
+        return Locate(place, address, town, around, isElsewhere: false);
+    }
+
+    /// <summary>The library of one town is not that of another.</summary>
+    private static bool IsAboutTown(PlaceAnswer answer, string town) =>
+        town.Length == 0 || answer.Town is null || EqualsIgnoringCase(BareTownName(answer.Town), BareTownName(town));
+
+    /// <param name="isElsewhere">True if staff have said that it is not in the house.</param>
+    private RowPlace Locate(string place, string address, string town, string[] around, bool isElsewhere)
+    {
         var (named, question, remark) =
             town.Length > 0 ? ResolveTownCell(town, $"{address} {place}") : FindMentionedTown(place, address);
         question ??= named is null
@@ -103,44 +132,47 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
             .All(it => it.Length == 0 || IsOnlyTownName(it, there) || CountyNamePattern().IsMatch(it))
             ? null
             : place;
-        var isInHouse =
-            address.Length == 0
-            && (
-                venue is null
-                || SplitIntoParts(venue)
-                    .All(it => CentreRoomPattern().IsMatch(it) || IsOnlyTownName(it, there) || IsCentreName(it))
-            );
-        if (isInHouse && isHome && _ownAddress is not null)
+        if (isElsewhere)
         {
-            remark ??= new(RemarkKind.AddressOfCentre);
-        }
-        else if (named is null)
-        {
-            remark ??= new(RemarkKind.TownOfCentre, there);
+            return new(CreatePlace(there, venue, address, Location.Elsewhere));
         }
 
-        return new(Location(), null, remark is null ? [] : [remark]);
-
-        OfferingPlace Location()
+        var isInHouse = isHome && (address.Length > 0 ? IsCentreAddress(address) : IsOnCentrePremises(venue ?? ""));
+        if (isInHouse)
         {
-            if (address.Length > 0)
-            {
-                return new(there, Truncate(venue, MaxVenueLength), Truncate(address, MaxAddressLength), Facilities: []);
-            }
-
-            if (isInHouse)
-            {
-                return new(
-                    isHome ? CentreTown : there,
-                    Truncate(venue, MaxVenueLength),
-                    isHome ? _ownAddress : null,
-                    Facilities: []
-                );
-            }
-
-            return new(there, Venue: null, Truncate(venue, MaxAddressLength), Facilities: []);
+            var room = IsCentreAddress(venue ?? "") ? null : venue;
+            return new(CreatePlace(CentreTown, room, _ownAddress, Location.At(centreId)));
         }
+
+        remark ??= named is null ? new(RemarkKind.TownOfCentre, there) : null;
+        ImmutableArray<RowRemark> remarks = remark is null ? [] : [remark];
+        if (address.Length > 0)
+        {
+            return new(CreatePlace(there, venue, address, location: null), null, remarks);
+        }
+
+        var isAddress = venue is not null && (NamesStreet(venue) || (!isHome && town.Length == 0));
+        return isAddress
+            ? new(CreatePlace(there, venue: null, address: venue, location: null), null, remarks)
+            : new(CreatePlace(there, venue, address: null, Location.Elsewhere)) { NeedsAnswer = isHome };
     }
+
+    private static OfferingPlace CreatePlace(string? town, string? venue, string? address, Location? location) =>
+        new(
+            town,
+            Truncate(venue, MaxVenueLength),
+            address is "" ? null : Truncate(address, MaxAddressLength),
+            Facilities: [],
+            location
+        );
+
+    /// <summary>"Storgata 5" and "Bakken 5, 2317 Hamar" do, but "Studio 2" may be a room.</summary>
+    private static bool NamesStreet(string text) =>
+        NamedStreetPattern().IsMatch(text) || (StreetAddressPattern().IsMatch(text) && PostcodeIn(text) is not null);
+
+    private bool IsCentreAddress(string text) =>
+        _ownAddress is not null
+        && (Names.AreSame(text, _ownAddress) || Names.AreSame(text, SplitIntoParts(_ownAddress)[0]));
 
     /// <summary>The town of a text that is meant to be one.</summary>
     private (string? Town, RowQuestion? Question, RowRemark? Remark) ResolveTownCell(string text, string beside)
@@ -250,7 +282,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
         || centre?.Name.Split(' ').Any(it => EqualsIgnoringCase(it, town.NameWithoutCounty)) == true;
 
     private bool IsOnCentrePremises(string place) =>
-        SplitIntoParts(place).All(it => CentreRoomPattern().IsMatch(it) || IsCentreName(it));
+        place.Length == 0 || IsCentreName(place) || IsCentreAddress(place) || findAnswer(place) is { IsInHouse: true };
 
     private static IEnumerable<string> PossibleTownNames(string place, string[] around) =>
         CellTextParser.PossibleTownNames(place, hasFirst: false).Concat(around);
@@ -385,11 +417,9 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
     )]
     private static partial Regex OnlinePattern();
 
-    /// <summary>Matches only a whole part: "Frivillighetens hus, 2. etasje" is another venue.</summary>
     [GeneratedRegex(
-        @"^(?:(?:på|i|her på) )?(?:senteret|hos oss|huset|(?:store |lille )?(?:møte|gruppe|kurs|felles)rom\w*(?: \w{1,3})?"
-            + @"|salen|stua|stuen|stova|kjøkkenet|[0-9]+\. ?et(?:asje|g\.?)|rom \w+)$",
+        @"(?:gate|gata|gaten|gt|vei|veien|veg|vegen|vn|plass|plassen|torg|torget|torv|torvet|allé|alle)\.? ?[0-9]",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
-    private static partial Regex CentreRoomPattern();
+    private static partial Regex NamedStreetPattern();
 }

@@ -1,3 +1,4 @@
+using NetworkBackend.Lists.Matching;
 using NetworkBackend.Lists.Tables;
 using NetworkBackend.Lists.Times;
 using NetworkBackend.Offerings;
@@ -41,28 +42,43 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     /// <summary>Reads a row.</summary>
     /// <param name="fields">Its cells, with what somebody has corrected.</param>
     /// <param name="places">Says where it is.</param>
-    public ImportedRow ToImportedRow(ListedRow row, RowFields fields, RowPlaceResolver places)
+    /// <param name="stored">What the centre has. Its only group of this name fills in the times that the row leaves out.</param>
+    public ImportedRow ToImportedRow(ListedRow row, RowFields fields, RowPlaceResolver places, StoredProgramme stored)
     {
-        var schedule = ParsedSchedule.Read(fields.When, today);
-        var place = places.Resolve(
-            fields.Place,
-            JoinColumnTexts(row, ListColumnMeaning.Address),
-            fields.Town,
-            TownNamesAroundRow(row, fields)
-        );
+        var namesake = stored.GroupsNamed(fields.Title) is [var only] ? only.Facts : null;
+        var address = JoinColumnTexts(row, ListColumnMeaning.Address);
+        var schedule = ReadSchedule(fields.When, namesake?.Times);
+        var place = places.Resolve(fields.Place, address, fields.Town, TownNamesAroundRow(row, fields));
         var question = QuestionAboutDamageOrTitle(row, fields)
             ?? schedule.Question
             ?? QuestionAboutTimes(row, fields, schedule.Times)
             ?? QuestionAboutStruckCells(row, fields)
             ?? place.Question
             ?? QuestionAboutPrice(row, fields);
+        var audience = JoinColumnTexts(row, ListColumnMeaning.ForWhom);
         return new(row.Number, row.DisplayNumber, string.Join(" | ", row.NonEmptyCellTexts), fields)
         {
-            State = question is null ? ImportedState.Ready : ImportedState.Asked,
             Question = question,
             Remarks = [.. RemarksOn(row, fields), .. schedule.Remarks, .. place.Remarks],
             Facts = question is null ? OfferingFactsOf(row, fields, schedule.Times, place.Place!) : null,
+            Date = schedule.Date,
+            Address = address,
+            HasAudience = audience.Length > 0 && CellTextParser.ParseAudience(audience).IsAll,
+            HasAccess = JoinColumnTexts(row, ListColumnMeaning.Access).Length > 0,
+            IsPlaceUnknown = place.NeedsAnswer,
         };
+    }
+
+    private ParsedSchedule ReadSchedule(string text, WeeklyTimes? stored)
+    {
+        if (text.Length == 0 && stored is not null)
+        {
+            return new(WeeklyTimes.None);
+        }
+
+        var current = stored?.NotEndedOn(today) ?? [];
+        TimeSpan[] lengths = [.. current.Select(it => it.TimeOfDay.Length).Distinct()];
+        return ParsedSchedule.Read(text, today, lengths is [var length] ? length : null);
     }
 
     /// <summary>The words in the name of a row and above it that may be a town, the nearest first.</summary>

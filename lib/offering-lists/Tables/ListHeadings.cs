@@ -40,7 +40,7 @@ internal enum ListColumnMeaning
 /// <summary>Recognises the columns of a list by their headings.</summary>
 internal static partial class ListHeadings
 {
-    /// <summary>Fewer weekdays in a row can be anything.</summary>
+    /// <summary>Fewer weekdays in a row can be anything, unless all its cells are headings.</summary>
     public const int MinDays = 3;
 
     private const int MaxWords = 5;
@@ -123,12 +123,12 @@ internal static partial class ListHeadings
     }
 
     /// <summary>True for a row with a column for each weekday.</summary>
-    public static bool HasWeekdayColumns(ImmutableArray<string> headings) =>
-        headings
-            .Select(it => WeekdayNames.ParseWeekday(WordPattern().Match(it).Value))
-            .OfType<DayOfWeek>()
-            .Distinct()
-            .Count() >= MinDays;
+    public static bool HasWeekdayColumns(ImmutableArray<string> headings)
+    {
+        var days = headings.Select(it => WeekdayNames.ParseWeekday(WordPattern().Match(it).Value));
+        var count = days.OfType<DayOfWeek>().Distinct().Count();
+        return count >= MinDays || (count == 2 && headings.All(IsHeadingOfPlan));
+    }
 
     /// <summary>The day or days of a heading, without a date beside them; null if it begins with none.</summary>
     public static string? WeekdayTextOf(string heading)
@@ -140,6 +140,18 @@ internal static partial class ListHeadings
 
         var word = WordPattern().Match(heading).Value;
         return WeekdayNames.ParseWeekday(word) is not null ? word : null;
+    }
+
+    /// <summary>"Mandag 11. januar" and "Tid" are headings, but "To timer" and "Tur" are not.</summary>
+    private static bool IsHeadingOfPlan(string cell)
+    {
+        var firstWord = WordPattern().Match(cell).Value.ToLowerInvariant();
+        var isWholeWeekday = firstWord.EndsWith("dag", StringComparison.Ordinal) && WeekdayTextOf(cell) is not null;
+        return cell is "" or CellMarks.Merged
+            || firstWord is "ukeplan" or "vekeplan" or "program"
+            || RecogniseColumn(cell) is not null
+            || ParsedSchedule.IsOnlyDays(cell)
+            || (isWholeWeekday && !PlanTimes.TimeRangePattern().IsMatch(cell));
     }
 
     private static ListColumnMeaning? RecogniseColumn(string heading)

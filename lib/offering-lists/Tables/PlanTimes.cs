@@ -28,6 +28,11 @@ internal static partial class PlanTimes
     /// <param name="hasEnd">False if the plan does not say when the row ends. The cell may then last longer.</param>
     public static bool AgreesWithRowTime(string own, string row, bool hasEnd)
     {
+        if (ParseStartTime(own) is not null)
+        {
+            return true;
+        }
+
         var (from, to) = StartAndEndMinutes(TimeRangePattern().Match(own));
         if (TimeRangePattern().Match(row) is not { Success: true } span)
         {
@@ -36,6 +41,32 @@ internal static partial class PlanTimes
 
         var (first, last) = StartAndEndMinutes(span);
         return from >= first && (hasEnd ? to <= last : from < last);
+    }
+
+    /// <summary>True if a cell has only a start, and its row begins then too.</summary>
+    public static bool IsStartOfRow(string own, string row)
+    {
+        var span = TimeRangePattern().Match(row);
+        var rowStart = span.Success ? span.Groups["from"].Value : ParseStartTime(row);
+        return ParseStartTime(own) is { } start
+            && rowStart is not null
+            && ParseMinutesOfDay(start) == ParseMinutesOfDay(rowStart);
+    }
+
+    /// <summary>
+    /// The times in a cell, in their order. A start without an end counts at the beginning of a line, and wherever
+    /// nothing else gives a time: in "10–14 Kafé, lunsj kl. 12" it is part of the name.
+    /// </summary>
+    public static Match[] FindTimesIn(string cell, bool hasRowTime)
+    {
+        var ranges = TimeRangePattern().Matches(cell);
+        var hasOtherTime = hasRowTime || ranges.Count > 0;
+        var starts =
+            from start in StartInTextPattern().Matches(cell)
+            where !hasOtherTime || start.Index == 0 || cell[start.Index - 1] == '\n'
+            where !ranges.Any(it => it.Index < start.Index + start.Length && start.Index < it.Index + it.Length)
+            select start;
+        return [.. ranges.Concat(starts).OrderBy(it => it.Index)];
     }
 
     /// <summary>"18–25 år", "uke 2–12", "12.1–23.3", "5–26. mai" and "50–100 kr" are none.</summary>
@@ -67,4 +98,15 @@ internal static partial class PlanTimes
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
     private static partial Regex StartTimePattern();
+
+    /// <summary>"09.30" and "kl. 12". "12.01", "til 10.05", "10.05.2027" and "20.50 kr" are none.</summary>
+    [GeneratedRegex(
+        """
+            (?:\bkl\.?\ ?(?:[01]?[0-9]|2[0-3])(?:[.:]?[0-5][0-9])?
+            |(?<![0-9.,:/–-]|\b(?:fra|frå|til|kr\.?)\ )(?:[01]?[0-9]|2[0-3])(?::[0-5][0-9]|\.[0-5][05]))
+            (?![.:]?[0-9]|\ ?[-–]\ ?[0-9]|\ ?(?:kr|kroner)\b)
+            """,
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace
+    )]
+    private static partial Regex StartInTextPattern();
 }

@@ -151,7 +151,7 @@ internal sealed class WeekPlanReader
 
             // With only a tick or a time under the day, the name stands at the beginning of the row.
             var isTick = CellMarks.IsTick(cell);
-            if (isTick || (cell.Length > 0 && PlanTimes.TimeRangePattern().Match(cell).Value == cell))
+            if (isTick || (PlanTimes.FindTimesIn(cell, hasRowTime: false) is [var only] && only.Value == cell))
             {
                 AddOrExtendEntry(isTick ? entry : entry with { Time = cell, IsEndAssumed = false });
                 continue;
@@ -159,11 +159,16 @@ internal sealed class WeekPlanReader
 
             var entriesInCell = IsBlankOrSaysClosed(cell)
                 ? []
-                : TitlesAndTimesIn(cell).Where(it => it.Title.Length == 0 || !IsBlankOrSaysClosed(it.Title));
+                : TitlesAndTimesIn(cell, hasRowTime: time.Length > 0)
+                    .Where(it => it.Title.Length == 0 || !IsBlankOrSaysClosed(it.Title));
             foreach (var (title, own) in entriesInCell)
             {
                 var namedEntry = entry with { Title = title, OtherCells = more.Add(rest) };
-                if (own is not null && PlanTimes.AgreesWithRowTime(own, time, hasEnd: end is null))
+                if (own is null || PlanTimes.IsStartOfRow(own, time))
+                {
+                    AddOrExtendEntry(namedEntry);
+                }
+                else if (PlanTimes.AgreesWithRowTime(own, time, hasEnd: end is null))
                 {
                     AddOrExtendEntry(namedEntry with { Time = own, IsEndAssumed = false });
                 }
@@ -310,10 +315,10 @@ internal sealed class WeekPlanReader
     /// What a cell says: one thing, or several with their times, e.g. "10–12 Kafé 12–14 Tur". What follows the last
     /// time belongs to it.
     /// </summary>
-    private static IEnumerable<(string Title, string? Time)> TitlesAndTimesIn(string cell)
+    private static IEnumerable<(string Title, string? Time)> TitlesAndTimesIn(string cell, bool hasRowTime)
     {
-        var times = PlanTimes.TimeRangePattern().Matches(cell);
-        if (times.Count == 0)
+        var times = PlanTimes.FindTimesIn(cell, hasRowTime);
+        if (times.Length == 0)
         {
             return [(cell, null)];
         }
@@ -328,14 +333,14 @@ internal sealed class WeekPlanReader
                 return (TextBefore(index + 1), time.Value);
             }
 
-            var isLast = index == times.Count - 1;
+            var isLast = index == times.Length - 1;
             return (TextBefore(index), isLast ? $"{time.Value} {TextBefore(index + 1)}".Trim() : time.Value);
         }
 
         string TextBefore(int index)
         {
             var start = index == 0 ? 0 : times[index - 1].Index + times[index - 1].Length;
-            var end = index < times.Count ? times[index].Index : cell.Length;
+            var end = index < times.Length ? times[index].Index : cell.Length;
             return cell[start..end].Trim(aroundTitle).TrimStart(')').TrimEnd('(').Trim(aroundTitle);
         }
     }

@@ -43,6 +43,18 @@ internal sealed record ListedPeriod(DateOnly? FirstDay, DateOnly? LastDay, RowQu
             : period;
     }
 
+    /// <summary>The same for the day of something that takes place once. It may have passed.</summary>
+    public static ListedPeriod ResolveDay(TypedDate date, DateOnly today)
+    {
+        if (date.PossibleDatesAround(today.Year) is [])
+        {
+            return FromQuestion(Unclear.UnknownWord, date.Text);
+        }
+
+        var latest = today.AddMonths(MonthsAhead);
+        return ResolveSingleDate(date, today.AddMonths(-MonthsBack), latest, today, it => new(it, it));
+    }
+
     private static ListedPeriod ResolveSingleDate(
         TypedDate date,
         DateOnly earliest,

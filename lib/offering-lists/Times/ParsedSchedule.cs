@@ -3,6 +3,9 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Lists.Times;
 
+/// <summary>Hours on one day.</summary>
+public sealed record DatedTime(DateOnly Day, TimeOfDay Time);
+
 /// <summary>Days and times as people write them.</summary>
 /// <param name="Times">The times; <see cref="WeeklyTimes.None"/> if there is a question.</param>
 /// <param name="Question">What is not clear; null if all is.</param>
@@ -14,9 +17,13 @@ internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Qu
     /// <summary>What was assumed.</summary>
     public ImmutableArray<RowRemark> Remarks { get; init; } = [];
 
+    /// <summary>The date of something that takes place once, and so has no weekly times; otherwise null.</summary>
+    public DatedTime? Date { get; init; }
+
     /// <summary>Reads days and times.</summary>
     /// <param name="text">For example "annenhver tirsdag kl. 18–20 fra 12.1.2027".</param>
-    public static ParsedSchedule Read(string text, DateOnly today)
+    /// <param name="usualLength">How long it lasts if the text has only a start; null to ask.</param>
+    public static ParsedSchedule Read(string text, DateOnly today, TimeSpan? usualLength = null)
     {
         if (text.Length > MaxLength)
         {
@@ -33,7 +40,7 @@ internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Qu
             return FromQuestion(Unclear.TwoTimes, two.Groups["one"].Value, two.Groups["other"].Value);
         }
 
-        return new ScheduleReader(Normalise(text), today).Read();
+        return new ScheduleReader(Normalise(text), today, usualLength).Read();
     }
 
     /// <summary>

@@ -14,6 +14,12 @@ internal sealed partial class ScheduleReader
     [GeneratedRegex("måned|månad|mnd|month", RegexOptions.CultureInvariant)]
     private static partial Regex MonthWordPattern();
 
+    [GeneratedRegex(
+        @"\b(?:hver|kvar|alle|every|each|ukentlig|vekentleg|weekly|måned|månad|mnd)|dag[ea](?:r|ne)\b|days\b",
+        RegexOptions.CultureInvariant
+    )]
+    private static partial Regex RecurrencePattern();
+
     [GeneratedRegex("kveld|ettermiddag", RegexOptions.CultureInvariant)]
     private static partial Regex AfternoonOrEveningPattern();
 

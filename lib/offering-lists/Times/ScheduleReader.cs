@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using NetworkBackend.Lists.Tables;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Lists.Times;
@@ -8,7 +9,8 @@ namespace NetworkBackend.Lists.Times;
 /// Reads a text about days and times from left to right. Every word has to be understood, or it asks.
 /// </summary>
 /// <param name="text">The text, in lower case and with single blanks.</param>
-internal sealed partial class ScheduleReader(string text, DateOnly today)
+/// <param name="usualLength">How long it lasts if the text has only a start; null to ask.</param>
+internal sealed partial class ScheduleReader(string text, DateOnly today, TimeSpan? usualLength = null)
 {
     /// <summary>Words that change nothing.</summary>
     private static readonly HashSet<string> others =
@@ -26,6 +28,10 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     private RowQuestion? _question;
     private TypedDate? _first;
     private TypedDate? _last;
+    private bool _hasUsualLength;
+
+    /// <summary>The dates that are neither the first nor the last day.</summary>
+    private readonly HashSet<TypedDate> _singleDates = [];
 
     /// <summary>
     /// A date that is neither the first nor the last day, and the hours that it may have been before Excel changed
@@ -42,9 +48,51 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
 
     private bool HasTimes => _parts.Exists(it => it.Times.Count > 0);
 
+    /// <summary>True for one date with one time, if no word says that it returns.</summary>
+    private bool IsSingleDate =>
+        _singleDates.Count == 1
+        && (_first ?? _last) is null
+        && _parts is [{ Times: [_], Rhythm: WeekRhythm.Every, WeeksOfMonth: [] }]
+        && !RecurrencePattern().IsMatch(text);
+
     public ParsedSchedule Read()
     {
         ReadUntilEndOrQuestion();
+        var schedule = _question is null && IsSingleDate ? ToSingleDate() : ToWeeklyTimes();
+        return _hasUsualLength
+            ? schedule with
+            {
+                Remarks = schedule.Remarks.Add(new(RemarkKind.LengthKept)),
+            }
+            : schedule;
+    }
+
+    public bool ReadAndDetectOnlyDays()
+    {
+        ReadUntilEndOrQuestion();
+        return _question is null && _bare is null && !HasTimes && CurrentPart.Weekdays.Count > 0;
+    }
+
+    private ParsedSchedule ToSingleDate()
+    {
+        var typed = _singleDates.Single();
+        var (day, _, yearQuestion) = ListedPeriod.ResolveDay(typed, today);
+        if ((QuestionAboutDayMonthOrder(typed) ?? yearQuestion) is { } question)
+        {
+            return new(WeeklyTimes.None, question);
+        }
+
+        var date = day!.Value;
+        if (CurrentPart.Weekdays.Exists(it => it != date.DayOfWeek))
+        {
+            return ParsedSchedule.FromQuestion(Unclear.OtherWeekday, TypedDateParser.Format(date));
+        }
+
+        return new(WeeklyTimes.None) { Date = new(date, CurrentPart.Times[0]) };
+    }
+
+    private ParsedSchedule ToWeeklyTimes()
+    {
         var period = ListedPeriod.ResolveYears(_first, _last, today);
         var firstQuestion = _question
             ?? QuestionAboutMissingParts()
@@ -65,12 +113,6 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
             .Where(it => it.Typed is { Year: null })
             .Select(it => new RowRemark(RemarkKind.YearAssumed, it.Typed!.Text, TypedDateParser.Format(it.Day!.Value)));
         return read with { Remarks = [.. years, .. read.Remarks] };
-    }
-
-    public bool ReadAndDetectOnlyDays()
-    {
-        ReadUntilEndOrQuestion();
-        return _question is null && _bare is null && !HasTimes && CurrentPart.Weekdays.Count > 0;
     }
 
     private void ReadUntilEndOrQuestion()
@@ -100,9 +142,12 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         var hasDays = _parts.Exists(it => it.Weekdays.Count > 0);
         if (_bare is var (date, from, to))
         {
-            return hasDays && !HasTimes
-                ? new(Unclear.TimeAsDate, string.Create(CultureInfo.InvariantCulture, $"{from}–{to}"))
-                : new(Unclear.OneDate, date);
+            return (hasDays, HasTimes) switch
+            {
+                (true, false) => new(Unclear.TimeAsDate, string.Create(CultureInfo.InvariantCulture, $"{from}–{to}")),
+                (false, false) => new(Unclear.NoTime),
+                _ => new(Unclear.OneDate, date),
+            };
         }
 
         if (!hasDays)
@@ -216,8 +261,9 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
             return TryReadPeriod(date, second, end + until.Length + second.Text.Length);
         }
 
+        var hasHoursElsewhere = PlanTimes.TimeRangePattern().IsMatch(text.Remove(_at, end - _at));
         if (
-            (date.MayBeTime && !isFirst && !isLast)
+            (date.MayBeTime && !isFirst && !isLast && !hasHoursElsewhere)
             || (date.Year is null && !date.Text.EndsWith('.') && TimeAheadPattern().IsMatch(text, end))
         )
         {
@@ -226,8 +272,12 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
 
         _at = end;
         SetPeriod(isFirst ? date : null, isLast ? date : null);
-        _bare ??=
-            isFirst || isLast ? null : (date.Text, Math.Min(date.Day, date.Month), Math.Max(date.Day, date.Month));
+        if (!isFirst && !isLast)
+        {
+            _bare ??= (date.Text, Math.Min(date.Day, date.Month), Math.Max(date.Day, date.Month));
+            _singleDates.Add(date);
+        }
+
         return true;
     }
 
@@ -308,6 +358,13 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     private bool TryReadTimes()
     {
         (var length, var time, _question) = TimeOfDayParser.ReadTimesAt(text, _at, _isLate);
+        if (_question is { Kind: Unclear.NoEnd, About: [var start] } && usualLength is { } usual)
+        {
+            time = TimeOfDayParser.ParseStart(start) is { } starts ? new(starts, starts.Add(usual)) : null;
+            _hasUsualLength |= time is not null;
+            _question = time is null ? _question : null;
+        }
+
         _at += length;
         AddTime(time);
         return length > 0;

@@ -61,6 +61,15 @@ internal static partial class TimeOfDayParser
     /// <summary>True for one time of day, as it stands in a column for the start or the end.</summary>
     public static bool IsSingleTime(string cell) => WholeCellTimePattern().IsMatch(cell);
 
+    /// <summary>Reads "kl. 9.30" or "12"; null for no time of day, and for "6", which may be in the evening.</summary>
+    public static TimeOnly? ParseStart(string text)
+    {
+        var digits = string.Concat(text.Where(char.IsAsciiDigit));
+        var padded = (digits.Length <= 2 ? $"{digits}00" : digits).PadLeft(4, '0');
+        var isTime = TimeOnly.TryParseExact(padded, "HHmm", CultureInfo.InvariantCulture, default, out var start);
+        return isTime && (start.Hour >= FirstClearHour || digits[0] == '0') ? start : null;
+    }
+
     private static RowQuestion? QuestionAboutAmbiguousHours(
         TimeOnly from,
         TimeOnly to,

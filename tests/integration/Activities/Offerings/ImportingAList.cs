@@ -1,4 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
 using NetworkBackend.Weekly;
 
@@ -13,23 +15,24 @@ public class ImportingAList(RunningGateway gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Fact]
-    public async Task concurrent_imports_of_the_same_list_add_each_offering_once()
+    public async Task concurrent_imports_of_the_same_list_add_each_item_once()
     {
         OrganisationId centre = new(await gateway.CreateCentre());
 
         await Task.WhenAll(
-            Enumerable.Range(0, 4).Select(_ => Import(centre, NewCommand(), [Row("Kafé"), Row("Kor"), Row("KAFÉ")]))
+            Enumerable.Range(0, 4).Select(_ => Import(centre, NewCommand(), [Row("Kafé"), Row("Kor"), Bowling()]))
         );
 
         Assert.Equal(2, await Count(centre));
+        Assert.Single((await gateway.Public.Get($"/v1/activities?centre={centre}")).Items);
     }
 
     /// <summary>
     /// A crash leaves the first rows. The same form has the same command and ids; a new upload has others.
     /// </summary>
     [Theory]
-    [InlineData(true, "created"), InlineData(false, Duplicate)]
-    public async Task repeating_an_import_after_a_crash_adds_only_the_missing_rows(bool isSameForm, string first)
+    [InlineData(true), InlineData(false)]
+    public async Task repeating_an_import_after_a_crash_adds_only_the_missing_rows(bool isSameForm)
     {
         OrganisationId centre = new(await gateway.CreateCentre());
         var (command, saved) = (NewCommand(), Row("Kafé"));
@@ -41,10 +44,7 @@ public class ImportingAList(RunningGateway gateway)
             [isSameForm ? saved : Row("Kafé"), Row("Kafé", "Torget 2"), Row("To\nlinjer"), Row("Kor")]
         );
 
-        Assert.Equal(
-            [first, "created", "offering.not_one_line", "created"],
-            results.Select(it => it.Refusal?.Code ?? "created")
-        );
+        Assert.Equal(["saved", "saved", "offering.not_one_line", "saved"], results.Select(it => it?.Code ?? "saved"));
         Assert.Equal(3, await Count(centre));
     }
 
@@ -99,31 +99,38 @@ public class ImportingAList(RunningGateway gateway)
         await editor.Post("/v1/offerings", At("Torget 1")).IsStatus(201);
     }
 
-    private static ListedOffering Row(string title, string address = "Storgata 5") =>
-        new(
-            new($"off-{Guid.NewGuid():N}"[..28]),
-            new(
-                OfferingKind.DropIn,
-                [new("nb", title, "")],
-                Topics: [],
-                ForWhom: [],
-                Languages: [],
-                Price: null,
-                new([new WeeklyTime([DayOfWeek.Monday], new(10, 0), new(14, 0))], []),
-                OfferingAccess.WalkIn,
-                new("Hamar", Venue: null, address, Facilities: []),
-                FirstTime: null
-            )
-        );
+    private static ListEntry Row(string title, string address = "Storgata 5")
+    {
+        WantedOffering group = new()
+        {
+            Title = title,
+            Times = [new WeeklyTime([DayOfWeek.Monday], new(10, 0), new(14, 0))],
+            Place = new("Hamar", Venue: null, address, Location: null),
+        };
+        return new($"off-{Guid.NewGuid():N}"[..28], group, Activity: null);
+    }
+
+    private static ListEntry Bowling()
+    {
+        DateTime starts = new(2099, 1, 20, 17, 0, 0);
+        ActivityTime time = new(new(null, starts), new(null, starts.AddHours(2)), Period: null);
+        WantedActivity activity = new()
+        {
+            Title = "Bowling",
+            Time = time,
+            Place = "Storgata 5, Hamar",
+        };
+        return new($"act-{Guid.NewGuid():N}"[..28], Group: null, activity);
+    }
 
     private Command NewCommand() => new(Caller.System, gateway.UniqueName("import"), "");
 
-    private Task<ImmutableArray<Outcome<OfferingView>>> Import(
+    private Task<ImmutableArray<Refusal?>> Import(
         OrganisationId centre,
         Command command,
-        ImmutableArray<ListedOffering> list,
+        ImmutableArray<ListEntry> list,
         CancellationToken cancellation = default
-    ) => Grains.OfferingImport(centre).Import(command, list, publish: false, cancellation);
+    ) => Grains.OfferingImport(centre).Import(command, list, cancellation);
 
     private async Task<int> Count(OrganisationId centre) =>
         (await Grains.OfferingQueries.List(Caller.System, centre, after: null, limit: 100, default)).Length;

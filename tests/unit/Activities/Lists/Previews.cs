@@ -1,6 +1,8 @@
 using System.Globalization;
+using NetworkBackend.Activities;
 using NetworkBackend.Centres;
 using NetworkBackend.Lists.Files;
+using NetworkBackend.Lists.Matching;
 using NetworkBackend.Lists.Rows;
 using NetworkBackend.Lists.Tables;
 using NetworkBackend.Offerings;
@@ -19,10 +21,24 @@ internal static class Previews
     /// <summary>A Tuesday.</summary>
     public static DateOnly Today { get; } = new(2026, 12, 22);
 
-    public static ImmutableArray<ImportedRow> Of(string text)
+    public static OrganisationId CentreId { get; } = new("prove");
+
+    /// <summary>Staff have said that these rooms are in the house, and where the bowling alley is.</summary>
+    public static PlaceAnswer? FindAnswer(string place) =>
+        place switch
+        {
+            "Møterom 2" or "Salen" or "Rom Bergen" => new(IsInHouse: true),
+            "Kjeglehallen" => new(IsInHouse: false, "Banevegen 3"),
+            _ => null,
+        };
+
+    public static StoredProgramme Programme(OfferingView[]? groups = null, ActivityView[]? activities = null) =>
+        new([.. groups ?? []], [.. activities ?? []], new(Today, new TimeOnly(8, 0), TimeSpan.Zero));
+
+    public static ImmutableArray<ImportedRow> Of(string text, StoredProgramme? stored = null)
     {
         var table = ListedTable.FindIn(text)!;
-        RowReader reader = new(table, "nb", Today, OfferingAccess.ContactFirst);
+        RowReader reader = new(table, "nb", Today, OfferingAccess.WalkIn);
         var home = PlaceLocator.FindSoughtPlace("Hamar")!.Place;
         var towns =
             from name in table
@@ -31,11 +47,14 @@ internal static class Previews
             let found = PlaceLocator.FindSoughtPlace(name)
             where found is { IsGuess: false }
             select (name, new KnownTown([found.Name, .. found.OtherCandidates], (int)found.Place.DistanceTo(home)));
-        RowPlaceResolver places = new(Centre, towns.ToDictionary(StringComparer.OrdinalIgnoreCase));
-        var rows = table.Rows.Select(it => reader.ToImportedRow(it, reader.CorrectableFieldsOf(it), places)).ToArray();
-        return rows.WithResults(DuplicateOfferings.Find(rows.FactsOfIncludedRows(), [], Today), (row, match) =>
-            row.WithComparisonResult(match)
+        RowPlaceResolver places = new(
+            CentreId,
+            Centre,
+            towns.ToDictionary(StringComparer.OrdinalIgnoreCase),
+            FindAnswer
         );
+        stored ??= Programme();
+        return [.. table.Rows.Select(it => reader.ToImportedRow(it, reader.CorrectableFieldsOf(it), places, stored))];
     }
 
     /// <summary>

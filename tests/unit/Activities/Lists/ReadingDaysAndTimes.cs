@@ -108,7 +108,7 @@ public class ReadingDaysAndTimes
     [InlineData("fredag 10-10", "EndsBeforeItStarts", "10–10|10–12")]
     [InlineData("fredag 20-25", "UnknownWord", "20-25")]
     [InlineData("mandag og torsdag 10-12 og 18-20", "WhichTimes", "")]
-    [InlineData("12.01.2027 18-20", "OneDate", "12.01.2027")]
+    [InlineData("tirsdager 12.01.2027 18-20", "OneDate", "12.01.2027")]
     [InlineData("mandag 10.12.2026", "TimeAsDate", "10–12")]
     [InlineData("mandag 10.des", "TimeAsDate", "10–12")]
     [InlineData("mandag 12-Oct", "TimeAsDate", "10–12")]

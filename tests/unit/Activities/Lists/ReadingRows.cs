@@ -1,6 +1,7 @@
 using NetworkBackend.Lists;
 using NetworkBackend.Lists.Rows;
 using NetworkBackend.Lists.Tables;
+using NetworkBackend.Lists.Times;
 
 namespace NetworkBackend.Tests.Lists;
 
@@ -29,7 +30,7 @@ public class ReadingRows
         "Navn;Tid\nMandag\nKafé;10-12\nTirsdag 5. januar\nKor;18-20",
         "Kafé 1 10:00-12:00; Tirsdag 5. januar NoDay; Kor NoDay"
     )]
-    [InlineData("Navn;Dag;Tid;Dato\nJulebord;fredag;18-22;18.12.2027", "Julebord OneDate")]
+    [InlineData("Navn;Dag;Tid;Dato\nJulebord;fredag;18-22;18.12.2027", "Julebord OtherWeekday")]
     [InlineData("Navn;Dag;Tid;Uke\nKurs;fredag;18-20;10-14", "Kurs WeekNumbers")]
     [InlineData(
         "Navn;Når;Merknad\nKor;tirsdag 18-20;Annenhver uke\nTur;hver uke, mandag 10-12;Bading i partallsuker",
@@ -81,7 +82,9 @@ public class ReadingRows
     ]
     [
         InlineData("Salen;;", $"Hamar|Salen|{Previews.Address}"),
-        InlineData("Kursrommet;;", $"Hamar|Kursrommet|{Previews.Address}")
+        InlineData("Kjeglehallen;;", "Hamar|Kjeglehallen|Banevegen 3"),
+        InlineData("Prøvegata 1;;", $"Hamar||{Previews.Address}"),
+        InlineData("Loftet;Prøvegata 1;", $"Hamar|Loftet|{Previews.Address}")
     ]
     [
         InlineData(";;Elverum", "Elverum||"),
@@ -89,7 +92,7 @@ public class ReadingRows
         InlineData("Møterom 2;;Elverum", "Elverum|Møterom 2|")
     ]
     [
-        InlineData("Biblioteket, 2. etasje;;", "Hamar||Biblioteket, 2. etasje"),
+        InlineData("Biblioteket, 2. etasje;;", "Hamar|Biblioteket, 2. etasje|"),
         InlineData("Biblioteket i Elverum;;", "Elverum||Biblioteket i Elverum")
     ]
     [
@@ -119,20 +122,20 @@ public class ReadingRows
         InlineData("Nye Trondheim klatresenter;;", "MaybeTown")
     ]
     [
-        InlineData("Stranda;;Hamar", "Hamar||Stranda"),
-        InlineData("Nav Kongsvinger;;Kongsvinger", "Kongsvinger||Nav Kongsvinger")
+        InlineData("Stranda;;Hamar", "Hamar|Stranda|"),
+        InlineData("Nav Kongsvinger;;Kongsvinger", "Kongsvinger|Nav Kongsvinger|")
     ]
     [
-        InlineData("Hamar Strand;;", "Hamar||Hamar Strand"),
+        InlineData("Hamar Strand;;", "Hamar|Hamar Strand|"),
         InlineData("Rom Bergen;;", $"Hamar|Rom Bergen|{Previews.Address}")
     ]
     [
-        InlineData("Videoverkstedet;;", "Hamar||Videoverkstedet"),
-        InlineData("Digitalverkstedet på biblioteket;;", "Hamar||Digitalverkstedet på biblioteket")
+        InlineData("Videoverkstedet;;", "Hamar|Videoverkstedet|"),
+        InlineData("Digitalverkstedet på biblioteket;;", "Hamar|Digitalverkstedet på biblioteket|")
     ]
     [
         InlineData("Teams / Storgata 5;;", "Hamar||Teams / Storgata 5"),
-        InlineData("Digital kafé på biblioteket;;", "Hamar||Digital kafé på biblioteket")
+        InlineData("Digital kafé på biblioteket;;", "Hamar|Digital kafé på biblioteket|")
     ]
     [
         InlineData("Digitalt;;", "|Digitalt|"),
@@ -157,7 +160,7 @@ public class ReadingRows
     }
 
     [Theory]
-    [InlineData("Sted", "", RemarkKind.AddressOfCentre), InlineData("Sted", "Storgata 5", RemarkKind.TownOfCentre)]
+    [InlineData("Sted", "Storgata 5", RemarkKind.TownOfCentre)]
     [InlineData("Sted", "Storgata 5, Trondheim", RemarkKind.FarAway)]
     [InlineData("Status", "Avlyst", RemarkKind.CalledOff), InlineData("", "Ring Kari", RemarkKind.OutsideColumns)]
     public void an_assumed_or_omitted_value_gives_a_remark(string heading, string cell, RemarkKind remark) =>
@@ -243,7 +246,7 @@ public class ReadingRows
     [Fact]
     public void an_end_time_taken_from_the_next_timetable_row_gives_a_remark() =>
         Assert.Equal(
-            [RemarkKind.EndAssumed, RemarkKind.AddressOfCentre],
+            [RemarkKind.EndAssumed],
             Previews.Of("Kl.;Man;Tir;Ons\n09:00;Frokost\n10:00")[0].Remarks.Select(it => it.Kind)
         );
 
@@ -289,7 +292,12 @@ public class ReadingRows
         var centre = Previews.Centre with { Place = "Våler", Contact = new(Address: "Prøvegata 1, 2436 Våler") };
         KnownTown both = new(["Våler, Østfold", "Våler, Innlandet"], 142) { NearestNamesake = "Våler, Innlandet" };
 
-        var found = new RowPlaceResolver(centre, new Dictionary<string, KnownTown> { ["Våler"] = both })
+        var found = new RowPlaceResolver(
+            Previews.CentreId,
+            centre,
+            new Dictionary<string, KnownTown> { ["Våler"] = both },
+            _ => null
+        )
             .Resolve(place, "", town)
             .Place!;
 
@@ -301,12 +309,53 @@ public class ReadingRows
         Assert.Equal("Møterom 2", Previews.Of("Rom;Mandag;Tirsdag;Onsdag\nMøterom 2;Kafé 10-12")[0].Facts!.Place.Venue);
 
     [Theory]
-    [InlineData("annenhver mandag 18.00–20.00 fra 18.1.2027;Hamar", ImportedState.Stored)]
-    [InlineData("annenhver mandag 18-20 fra 11.1.2027;Hamar", ImportedState.Ready)]
-    [InlineData("annenhver mandag 18-20 fra 4.1.2027;Elverum", ImportedState.Ready)]
-    public void a_row_is_a_duplicate_only_with_the_same_weeks_and_place(string second, ImportedState state) =>
+    [InlineData("Storstua", true), InlineData("Kjøkkenet", true), InlineData("Her hos oss", true)]
+    [InlineData("Studio 2", true), InlineData("Musikkrommet, Hamar", true), InlineData("Biblioteket", true)]
+    [InlineData("Salen", false), InlineData("Storgata 5", false), InlineData("Bakken 5, 2317 Hamar", false)]
+    [InlineData("Teams", false), InlineData("Prøvesenteret", false), InlineData("", false)]
+    public void a_place_without_a_street_or_an_earlier_answer_is_asked_about(string place, bool isAsked) =>
+        Assert.Equal(isAsked, Previews.Of($"Navn;Når;Sted\nKor;mandag 18-20;{place}")[0].IsPlaceUnknown);
+
+    [Theory]
+    [InlineData(
+        ";09.30 Morgenkaffe;kl. 12 Suppe;Sang 13:00",
+        "Morgenkaffe/Mandag 09.30; Suppe/Tirsdag kl. 12; Sang/Onsdag 13:00"
+    )]
+    [InlineData(";\"10-12 Kafé\n13.00 Tur\"", "Kafé/Mandag 10-12; Tur/Mandag 13.00")]
+    [InlineData("10-12;10.00 Kafé;11.30 Lunsj", "Kafé/Mandag 10-12; Lunsj/Tirsdag 11.30")]
+    [InlineData("10-14;Kafé, lunsj kl. 12", "Kafé, lunsj kl. 12/Mandag 10-14")]
+    [InlineData(";Kurs 12.01;Quiz 20.50 kr", "Kurs 12.01/Mandag; Quiz 20.50 kr/Tirsdag")]
+    public void a_starting_time_in_a_timetable_is_no_part_of_the_name(string cells, string read) =>
         Assert.Equal(
-            state,
-            Previews.Of($"Navn;Når;Sted\nKor;annenhver mandag 18-20 fra 4.1.2027;Hamar\nKor;{second}")[1].State
+            read,
+            string.Join(
+                "; ",
+                Previews.Of($"Kl.;Mandag;Tirsdag;Onsdag\n{cells}").Select(it => $"{it.Fields.Title}/{it.Fields.When}")
+            )
         );
+
+    [Theory]
+    [InlineData("Mandag;Torsdag\nKafé 10-12;Tur 12-14")]
+    [InlineData("Tid;Man;Tor\n10-12;Kafé\n12-14;;Tur")]
+    [InlineData("Ukeplan;Mandag 11. januar;Torsdag 14. januar\n10-12;Kafé\n12-14;;Tur")]
+    [InlineData("Navn;Mandag;Torsdag\nKafé;10-12\nTur;;12-14")]
+    public void a_timetable_with_two_weekdays_is_read(string plan) =>
+        Assert.Equal("Kafé 1 10:00-12:00; Tur 4 12:00-14:00", Previews.Times(plan));
+
+    [Theory]
+    [InlineData("20. januar 17-19"), InlineData("onsdag 20.1. kl. 17–19"), InlineData("20.01 17-19")]
+    [InlineData("17.00-19.00 20.01.2027"), InlineData("2027-01-20 17-19")]
+    public void a_row_with_one_date_takes_place_once(string when) =>
+        Assert.Equal(
+            new DatedTime(new(2027, 1, 20), new(new(17, 0), new(19, 0))),
+            Previews.Of($"Navn;Når\nBowling;{when}")[0].Date
+        );
+
+    [Theory]
+    [InlineData("20.1. og 27.1. 17-19", Unclear.OneDate), InlineData("onsdager 17-19 20.1.", Unclear.OneDate)]
+    [InlineData("20. januar 12-14 og 17-19", Unclear.OneDate), InlineData("tirsdag 20.1. 17-19", Unclear.OtherWeekday)]
+    [InlineData("20. januar", Unclear.NoTime), InlineData("20. januar kl. 17", Unclear.NoEnd)]
+    [InlineData("20. august 17-19", Unclear.WhichDate), InlineData("31.2.2027 17-19", Unclear.UnknownWord)]
+    public void an_unclear_date_gives_a_question(string when, Unclear question) =>
+        Assert.Equal(question, Previews.Of($"Navn;Når\nBowling;{when}")[0].Question?.Kind);
 }

@@ -8,6 +8,9 @@ namespace NetworkBackend.Tests.Offerings.Desk;
 [Trait("Size", "rest")]
 public class ImportingOfferings(RunningGateway gateway)
 {
+    private const string Publish = "Publiser programmet";
+    private const string Update = "Oppdater programmet";
+
     private const string List =
         "Ukeplan\n\nNavn\tDag\tTid\tSted\nÅpen kafé\tmandag og torsdag\t10-14\tStorgata 5, Hamar\nTurgruppe\ttirsdag\tkl. 12\tHamar";
 
@@ -29,10 +32,10 @@ public class ImportingOfferings(RunningGateway gateway)
         var centre = await gateway.CreateCentre();
         using var writer = await Read(centre, List);
 
-        await writer.Press("Publiser 1 tilbud");
+        await writer.Press(Publish);
         Assert.Equal(["Åpen kafé"], await Titles(centre));
         await writer.Press("Les på nytt", ("nar-5", "tirsdag 12–14"));
-        await writer.Press("Publiser 1 tilbud");
+        await writer.Press(Update);
 
         Assert.Equal(["Turgruppe", "Åpen kafé"], await Titles(centre));
     }
@@ -43,7 +46,7 @@ public class ImportingOfferings(RunningGateway gateway)
         var centre = await gateway.CreateCentre();
         using (var first = await Read(centre, List))
         {
-            await first.Press("Publiser 1 tilbud");
+            await first.Press(Publish);
         }
 
         using var again = await Read(
@@ -51,7 +54,7 @@ public class ImportingOfferings(RunningGateway gateway)
             List.Replace("mandag og torsdag\t10-14", "tors. og man.\tkl. 10.00–14.00", StringComparison.Ordinal)
         );
 
-        again.Shows("Finnes fra før");
+        again.Shows("Uendret (1)");
         Assert.DoesNotContain(again.Page.QuerySelectorAll("button"), it =>
             it.TextContent.StartsWith("Publiser", StringComparison.Ordinal)
         );
@@ -66,11 +69,11 @@ public class ImportingOfferings(RunningGateway gateway)
         await writer.Press("Les på nytt", ("liste", $"\n{TwoRows}"));
         var preview = writer.Page;
 
-        await writer.Press("Publiser 2 tilbud");
+        await writer.Press(Publish);
         writer.Page = preview;
-        await writer.Press("Publiser 2 tilbud");
+        await writer.Press(Publish);
 
-        writer.Shows("Tilbudene er lagret allerede.");
+        writer.Shows("Det var ikke noe mer å endre.");
         Assert.Equal(["Kafé", "Kor"], await Titles(centre));
     }
 
@@ -92,7 +95,7 @@ public class ImportingOfferings(RunningGateway gateway)
             )
         );
 
-        await writer.Press("Publiser 2 tilbud", ("uten", "3"));
+        await writer.Press(Publish, ("valgt", writer.Page.QuerySelector("[name=valgt]")!.GetAttribute("value")));
 
         Assert.Equal(["Åpen kafé"], await Titles(centre));
     }
@@ -103,11 +106,12 @@ public class ImportingOfferings(RunningGateway gateway)
         var centre = await gateway.CreateCentre();
         using var writer = await Read(centre, "Navn\tNår\tSted\tKontakt\nKafé\tmandag 10-14\tHamar\tKari, 912 34 567");
 
-        await writer.Press("Publiser 1 tilbud", ("navn-2", "Kveldskafé"));
+        await writer.Press("Les på nytt", ("navn-2", "Kveldskafé"));
+        await writer.Press(Publish);
         Assert.Empty(await Titles(centre));
         await writer.Press("Rett teksten");
         Assert.Equal("Kveldskafé", writer.Page.QuerySelector("[name='navn-2']")?.GetAttribute("value"));
-        await writer.Press("Publiser 1 tilbud");
+        await writer.Press(Publish);
         await writer.Press("Dette kan stå, publiser");
 
         Assert.Equal(["Kveldskafé"], await Titles(centre));
@@ -128,16 +132,17 @@ public class ImportingOfferings(RunningGateway gateway)
 
         string[] shown =
         [
-            "Hver fredag 22–2 neste dag",
-            "Fra fredag 8. januar 2100 til og med fredag 26. mars 2100",
+            "Fredager 22–2 neste dag",
+            "Fra 8. januar 2100 til og med 26. mars 2100",
             "Adressen får folk når de tar kontakt",
             "1 200 kr",
             "Pårørende",
             "Overstrøket tekst blir ikke tatt med. Den står i rad 3.",
-            "Rad 4 · Blir ikke tatt med",
-            "Publiser 1 tilbud",
+            "Det står «Avlyst» i listen.",
+            "Åpent for alle og uten påmelding",
         ];
         Assert.All(shown, it => writer.Shows(it));
+        Assert.Single(writer.Page.QuerySelectorAll("[name=valgt][checked]"));
     }
 
     [Fact]
@@ -148,7 +153,7 @@ public class ImportingOfferings(RunningGateway gateway)
         writer.Shows("«Våler, Innlandet»");
 
         await writer.Press("Les på nytt", ("by-2", "våler, innlandet"));
-        await writer.Press("Publiser 1 tilbud");
+        await writer.Press(Publish);
 
         var stored = (await gateway.Public.Get($"/v1/offerings?centre={centre}")).Json.GetProperty("items")[0];
         Assert.Equal("Våler, Innlandet", stored.GetProperty("town").GetString());
@@ -164,9 +169,9 @@ public class ImportingOfferings(RunningGateway gateway)
         var centre = await gateway.CreateCentre();
         using var writer = await Read(centre, List);
 
-        await writer.Press("Publiser 1 tilbud", (field, value));
+        await writer.Press(Publish, (field, value));
         Assert.Empty(await Titles(centre));
-        await writer.Press("Publiser 1 tilbud");
+        await writer.Press(Publish);
 
         Assert.Single(await Titles(centre));
     }

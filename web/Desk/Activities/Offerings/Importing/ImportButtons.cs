@@ -1,12 +1,12 @@
 namespace NetworkBackend.Web.Desk.Offerings.Importing;
 
-/// <summary>The values of the buttons of an imported list of offerings.</summary>
+/// <summary>The values of the buttons of a list's preview.</summary>
 internal static class ImportButtons
 {
-    /// <summary>Publishes all rows that are clear.</summary>
+    /// <summary>Saves the ticked rows, and publishes the new ones.</summary>
     public const string Publish = "publiser";
 
-    /// <summary>Saves them as drafts.</summary>
+    /// <summary>Saves the new ones as drafts.</summary>
     public const string Draft = "utkast";
     public const string ReadAgain = "les";
 

@@ -1,4 +1,5 @@
 using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.Offerings.Previews;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Offerings.Importing;
@@ -11,9 +12,9 @@ internal static class ImportHelp
         public ImmutableArray<HelpTopic> HelpWithLists =>
         [
             new(words[
-                "Legge inn mange tilbud på én gang",
-                "Leggje inn mange tilbod på éin gong",
-                "Add several offerings at once"],
+                "Legge inn eller oppdatere programmet fra en liste",
+                "Leggje inn eller oppdatere programmet frå ei liste",
+                "Add or update your programme from a list"],
                 words[
                     "Velg en fil fra Excel eller Word, eller lim inn tabellen. Den kan ha 500 rader.",
                     "Vel ei fil frå Excel eller Word, eller lim inn tabellen. Ho kan ha 500 rader.",
@@ -23,9 +24,13 @@ internal static class ImportHelp
                     $"Trykk på **{words.ReadTheList}**. Det som er skjult eller overstroke, blir ikkje teke med. Rett det som ikkje stemmer, før du lagrar.",
                     $"Press **{words.ReadTheList}**. Anything hidden or struck through is skipped. Fix any mistakes before you save."],
                 words[
-                    $"**{words.SaveAllAsDrafts}** lar dere se over alt før noen andre ser det.",
-                    $"**{words.SaveAllAsDrafts}** lèt dykk sjå over alt før nokon andre ser det.",
-                    $"**{words.SaveAllAsDrafts}** lets you check everything before anyone else sees it."]),
+                    $"Radene står under **{words.ChangedRows}**, **{words.NewRows}** eller **{words.UnchangedRows}**. Vi kjenner igjen grupper på navnet. En tom celle endrer ingenting.",
+                    $"Radene står under **{words.ChangedRows}**, **{words.NewRows}** eller **{words.UnchangedRows}**. Vi kjenner att grupper på namnet. Ei tom celle endrar ingenting.",
+                    $"Each row appears under **{words.ChangedRows}**, **{words.NewRows}** or **{words.UnchangedRows}**. Groups are matched by name. An empty cell changes nothing."],
+                words[
+                    $"Velg når nye tider begynner, og trykk på **{words.UpdateProgramme}**. En gruppe som mangler i lista, blir stående til dere velger **{words.EndMissingRow}**.",
+                    $"Vel når nye tider byrjar, og trykk på **{words.UpdateProgramme}**. Ei gruppe som manglar i lista, blir ståande til de vel **{words.EndMissingRow}**.",
+                    $"Choose when new times start, then press **{words.UpdateProgramme}**. A group that is missing from the list stays until you tick **{words.EndMissingRow}**."]),
             new(words[
                     "Gjøre lista klar",
                     "Gjere lista klar",
@@ -71,17 +76,17 @@ internal static class ImportHelp
                     "«22-02» varer til neste dag. I ein timeplan utan sluttider varer ei rad til neste byrjar, om det er innan 3 timar.",
                     "‘22-02’ is treated as overnight. If a timetable has no end times, each row ends when the next one starts, provided that is no more than 3 hours later."],
                 words[
-                    "Står det bare et rom, eller ikke noe sted, bruker vi senterets adresse. Skriv fylke eller postnummer når flere steder heter det samme.",
-                    "Står det berre eit rom, eller ingen stad, bruker vi adressa til senteret. Skriv fylke eller postnummer når fleire stader heiter det same.",
-                    "If a row only has a room, or no location at all, we use the centre’s address. Add the county or postcode if more than one town has the same name."],
+                    "Uten sted får en ny gruppe senterets adresse. Vi spør én gang om et ukjent sted er i huset. Skriv fylke eller postnummer når flere steder heter det samme.",
+                    "Utan stad får ei ny gruppe adressa til senteret. Vi spør éin gong om ein ukjend stad er i huset. Skriv fylke eller postnummer når fleire stader heiter det same.",
+                    "A new group with no location gets the centre’s address. We ask once whether an unknown location is in your building. Add the county or postcode if towns share a name."],
                 words[
-                    $"Rader med «avlyst», «utgår» eller «stengt» får kryss for **{words.LeaveOut}**.",
-                    $"Rader med «avlyst», «utgår» eller «stengt» får kryss for **{words.LeaveOut}**.",
-                    $"**{words.LeaveOut}** is ticked automatically for rows that contain ‘avlyst’, ‘utgår’ or ‘stengt’."],
+                    "Rader med «avlyst», «utgår» eller «stengt» står uten kryss. Det gjør også endringer i noe som har påmeldte.",
+                    "Rader med «avlyst», «utgår» eller «stengt» står utan kryss. Det gjer òg endringar i noko som har påmelde.",
+                    "Rows that contain ‘avlyst’, ‘utgår’ or ‘stengt’ start unticked. So do changes to anything with sign-ups."],
                 words[
-                    "Stoppet det underveis? Legg inn lista på nytt. Vi hopper over tilbud dere alt har med samme navn, sted og tid.",
-                    "Stoppa det undervegs? Legg inn lista på nytt. Vi hoppar over tilbod de alt har med same namn, stad og tid.",
-                    "If the import is interrupted, run it again. We skip any offering that has the same name, town and times as one you already have."]),
+                    "En rad med dato blir en aktivitet uten påmelding. For et kurs endrer den bare tiden den dagen.",
+                    "Ei rad med dato blir ein aktivitet utan påmelding. For eit kurs endrar ho berre tida den dagen.",
+                    "A row with a date becomes an activity with no sign-up. For a course, it only changes the time on that day."]),
         ];
     }
 }

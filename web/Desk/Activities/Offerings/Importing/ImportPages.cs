@@ -1,10 +1,7 @@
-using System.Globalization;
 using Microsoft.AspNetCore.Http;
-using NetworkBackend.Lists;
-using NetworkBackend.Lists.Files;
-using NetworkBackend.Lists.Rows;
-using NetworkBackend.Lists.Tables;
+using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings.Previews;
 using NetworkBackend.Web.Desk.PersonalData;
@@ -14,11 +11,14 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Offerings.Importing;
 
 /// <summary>
-/// Makes offerings of the list that a centre has in Excel or Word. The list travels with the form; nothing is stored
-/// before somebody says so.
+/// Updates a centre's programme from the list that it has in Excel or Word. The list travels with the form; nothing is
+/// stored before somebody says so.
 /// </summary>
 internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
+    /// <summary>The query parameter that opens the first page although a list is unfinished.</summary>
+    public const string AnotherListParameter = "annen";
+
     public static DeskMenuEntry MenuEntry { get; } =
         new(6, links => links.ImportOfferings, at => at.Words.FromAList)
         {
@@ -30,7 +30,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     public ImmutableArray<DeskPage> Pages =>
         [
             new("offeringListPage", "GET", DeskLinks.Routes.ImportOfferings, Role.Editor, Show),
-            new("importOfferings", "POST", DeskLinks.Routes.ImportOfferings, Role.Editor, PreviewOrImport)
+            new("importOfferings", "POST", DeskLinks.Routes.ImportOfferings, Role.Editor, PreviewOrSave)
             {
                 FindPublicTexts = ReadTextsToPublish,
                 AllowedButtonValues = ImportButtons.All,
@@ -41,192 +41,134 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
         var unsaved = await UnsavedForms.WithUnsavedText(request, $"{request.Path}#");
-        return await renderer.RenderDeskPage<ImportPage>(
-            request.Context,
-            unsaved.HasField("liste") ? (await ReadList(unsaved, cancellation)).List : ImportedList.None
-        );
+        if (!unsaved.HasField("liste") || request.Query.ContainsKey(AnotherListParameter))
+        {
+            return await renderer.RenderDeskPage<ImportPage>(request.Context, ImportedList.None);
+        }
+
+        var (list, _) = await new ListReading(grains, unsaved).Read(cancellation);
+        return await renderer.RenderDeskPage<ImportPage>(request.Context, list);
     }
 
-    private async Task<DeskResponse> PreviewOrImport(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> PreviewOrSave(DeskRequest request, CancellationToken cancellation)
     {
-        var (list, error) = await ReadList(request, cancellation);
-        var button = request.PressedButton;
-        if (error is not null || button is not (ImportButtons.Publish or ImportButtons.Draft))
+        ListReading reading = new(grains, request);
+        var (list, error) = await reading.Read(cancellation);
+        var saves = request.PressedButton is ImportButtons.Publish or ImportButtons.Draft;
+        error ??= saves ? FindObstacle(request, list, reading.TimesFrom) : null;
+        if (error is not null || !saves)
         {
             return await RenderPreview(request.Context.WithError(error), list);
         }
 
-        if (list.IsAlreadyImported)
-        {
-            return (
-                await RenderPreview(request.Context with { SuccessMessage = request.Context.Words.ListIsStored }, list)
-            ) with
-            {
-                ClearsUnsavedText = true,
-            };
-        }
-
-        if (!list.Rows.Any(row => row.State == ImportedState.Ready))
-        {
-            return await RenderPreview(request.Context.WithError(request.Context.Words.NothingToSave), list);
-        }
-
-        if (request.HasField("lest") && !list.MatchesShownPreview(request.ReadText("lest"), request.ReadText("vist")))
-        {
-            return await RenderPreview(request.Context.WithError(request.Context.Words.LookOnceMore), list);
-        }
-
-        var offerings = list
-            .Rows.Where(row => row.IsIncludedInImport)
-            .Select(row => new ListedOffering(request.DeriveId<OfferingId>("off", $":{row.Number}"), row.Facts!));
-        var results = await grains
+        var entries = list.EntriesToSave();
+        var refusals = await grains
             .OfferingImport(request.Organisation)
-            .Import(request.CreateCommand(), [.. offerings], button == ImportButtons.Publish, cancellation);
-        list = list with { Rows = list.Rows.WithResults(results, (row, result) => row.WithImportResult(result)) };
-        var number = results.Count(result => result.Succeeded);
-        var page = await RenderPreview(
-            number == 0
-                ? request.Context
-                : request.Context with
+            .Import(request.CreateCommand(), entries, cancellation);
+        var problems = DescribeRefusals(request, list, entries.Zip(refusals));
+        if (problems.Length == 0 && !list.HasQuestions)
+        {
+            return RedirectAfterSaving(request, list);
+        }
+
+        var words = request.Context.Words;
+        var (remaining, _) = await reading.Read(cancellation);
+        var at =
+            problems.Length == 0
+                ? request.Context with
                 {
-                    SuccessMessage = request.Context.Words.ListSavedMessage(number, button == ImportButtons.Publish),
-                },
-            list
-        );
-        return page with { ClearsUnsavedText = !list.Rows.Any(row => row.State == ImportedState.Asked) };
+                    SuccessMessage = words.SavedExceptQuestions,
+                }
+                : request.Context.WithError(words.SavedExcept(problems));
+        return await RenderPreview(at, remaining);
     }
 
-    /// <summary>Reads the file, or the text with its corrections.</summary>
-    private async Task<(ImportedList List, string? Error)> ReadList(DeskRequest request, CancellationToken cancellation)
+    /// <summary>What has to happen before the ticked rows are saved; null for nothing.</summary>
+    private static string? FindObstacle(DeskRequest request, ImportedList list, DateOnly? timesFrom)
     {
         var words = request.Context.Words;
-        ListFile? file = null;
-        if (request.SubmittedFields.Files["fil"] is { Length: > 0 } chosen)
+        var preview = list.Preview;
+        var hasNewQuestion =
+            list.Lines.Count(it => it.Preview.Section == PreviewSection.Asked) > request.ReadNumber("uklare");
+        if (!preview.WasShownIn(request) || hasNewQuestion)
         {
-            (file, var fileError) =
-                chosen.Length > ListFiles.MaxBytes
-                    ? (null, ListFileError.TooLarge)
-                    : ListFiles.Read((await request.ReadFile("fil", cancellation))!);
-            if (fileError is { } error)
-            {
-                return (ImportedList.None, words.DescribeFileError(error));
-            }
+            return words.LookOnceMore;
         }
 
-        var text = (file?.TableText ?? request.ReadText("liste", ListFiles.MaxBytes))
-            .ReplaceLineEndings("\n")
-            .Replace("\0", "", StringComparison.Ordinal)
-            .Trim('\uFEFF');
-        var table = ListedTable.FindIn(text);
-        var lack = table switch
+        if (list.HasQuestions && !preview.Ticked.Any())
         {
-            _ when string.IsNullOrWhiteSpace(text) => words.NoListYet,
-            null => words.NoHeadings,
-            { IsTooLong: true } => words.DescribeFileError(ListFileError.TooManyRows),
-            { Rows.IsEmpty: true } => string.Join(
-                ' ',
-                words.DescribeAssumptionsAndOmissions(table, file).Prepend(words.NoRowsBelow)
-            ),
-            _ => null,
-        };
-        var list = ImportedList.None with { SourceText = text };
-        if (lack is not null)
-        {
-            return (list, lack);
+            return words.NothingToSave;
         }
 
-        var filled = list with
+        if (timesFrom is null && list.TickedLines.Any(it => it.MovesGroup))
         {
-            NotesOnUnreadParts = [.. words.DescribeAssumptionsAndOmissions(table!, file)],
-            Rows = await ReadRows(request, list, table!, cancellation),
-        };
-        return (filled, null);
+            return words.ChooseDayOfNewTimes;
+        }
+
+        return preview.FindUnansweredPlace(request) is { } place ? words.AnswerAboutPlace(place) : null;
     }
 
-    private async Task<ImmutableArray<ImportedRow>> ReadRows(
+    private static string[] DescribeRefusals(
         DeskRequest request,
         ImportedList list,
-        ListedTable table,
-        CancellationToken cancellation
-    )
+        IEnumerable<(ListEntry Entry, Refusal? Refusal)> results
+    ) =>
+        [
+            .. from result in results
+            where result.Refusal is not null
+            let title = list.Lines.First(it => it.Entry?.Id == result.Entry.Id).Preview.Title
+            select $"{title}: {request.Context.Words.RefusalMessageFor(result.Refusal!)}",
+        ];
+
+    /// <summary>The start page has the calls to those who get no e-mail, and the week to share.</summary>
+    private static DeskResponse RedirectAfterSaving(DeskRequest request, ImportedList list)
     {
-        // Corrections are by row number: those of another text would go to other rows.
-        var isSame = !request.HasField("lest") || request.ReadText("lest") == list.SourceTextDigest;
-        RowReader reader = new(
-            table,
-            request.Context.WrittenLanguage,
-            request.Context.Site.Today,
-            request.ReadChoice("komme", OfferingAccess.ContactFirst)
-        );
-        var rows = table
-            .Rows.Select(row =>
-                (
-                    Row: row,
-                    Fields: isSame
-                        ? ApplyCorrections(request, row.Number, reader.CorrectableFieldsOf(row))
-                        : reader.CorrectableFieldsOf(row)
-                )
-            )
-            .ToArray();
-        var centre = (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile;
-        var named = rows.SelectMany(one => reader.TownNamesToLookUp(one.Row, one.Fields))
-            .Concat(RowPlaceResolver.TownNamesToLookUp(centre));
-        RowPlaceResolver places = new(centre, await ListedTowns.LookUpTowns(grains, request, named, cancellation));
+        var at = request.Context;
+        if (list.TickedLines.Any(it => it.Preview.SignUps > 0))
+        {
+            return DeskResponse.Redirect(at.HomePath, ImportMessages.UpdatedWithSignUps);
+        }
 
-        // What the list calls off is left out until somebody who has seen the preview takes it in.
-        var ticked = isSame ? request.SubmittedFields["uten"] : default;
-        bool IsLeftOut(ImportedRow row) =>
-            ticked.Contains(row.Number.ToString(CultureInfo.InvariantCulture))
-            || (
-                !(isSame && request.HasField("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff)
-            );
-
-        var read = rows.Select(one => reader.ToImportedRow(one.Row, one.Fields, places))
-            .Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row)
-            .ToArray();
-        var matches = await grains
-            .OfferingImport(request.Organisation)
-            .Compare(request.By, read.FactsOfIncludedRows(), cancellation);
-        return read.WithResults(matches, (row, match) => row.WithComparisonResult(match));
-    }
-
-    private static RowFields ApplyCorrections(DeskRequest request, int number, RowFields listed)
-    {
-        string Of(string field, string value) =>
-            request.HasField(ImportedList.InputName(field, number))
-                ? request.ReadLine(ImportedList.InputName(field, number), ListFiles.MaxBytes)
-                : value;
-        return new(
-            Of("navn", listed.Title),
-            Of("nar", listed.When),
-            Of("sted", listed.Place),
-            Of("by", listed.Town),
-            Of("pris", listed.Price),
-            request.ReadChoice(ImportedList.InputName("slag", number), listed.Kind)
-        );
+        var message = request.PressedButton switch
+        {
+            _ when !list.TickedLines.Any() => ImportMessages.NothingChanged,
+            ImportButtons.Draft => ImportMessages.SavedAsDrafts,
+            _ => ImportMessages.Updated,
+        };
+        return DeskResponse.Redirect(message == ImportMessages.Updated ? at.HomePath : at.Links.Activities, message);
     }
 
     private async Task<TextsToPublish?> ReadTextsToPublish(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.PressedButton != ImportButtons.Publish)
+        if (request.PressedButton is not (ImportButtons.Publish or ImportButtons.Draft))
         {
             return null;
         }
 
-        var (list, _) = await ReadList(request, cancellation);
-        var texts = list
-            .Rows.Where(row => row.State == ImportedState.Ready)
-            .Select(row =>
-                new[]
-                {
-                    TextsToPublish.JoinTitleAndBody(row.Facts!.Texts[0]),
-                    row.Facts.Price,
-                    row.Facts.Place.Venue,
-                    row.Facts.Place.Address,
-                }
-            )
-            .Select(parts => string.Join("\n\n", parts.OfType<string>()));
+        var (list, _) = await new ListReading(grains, request).Read(cancellation);
+        var texts = list.TickedLines.Select(it => string.Join("\n\n", PublicTextsOf(it.Entry!).OfType<string>()));
         return TextsToPublish.FromFormTexts([], texts);
+    }
+
+    private static IEnumerable<string?> PublicTextsOf(ListEntry entry)
+    {
+        var group = entry.Group;
+        var activity = entry.Activity;
+        if ((group?.State ?? activity?.State) == WantedState.Draft)
+        {
+            return [];
+        }
+
+        var title = group?.Title ?? activity?.Title;
+        (ProgrammeField Field, string? Text)[] texts =
+        [
+            (ProgrammeField.Title, title),
+            (ProgrammeField.Description, group?.Description ?? activity?.Summary),
+            (ProgrammeField.Price, group?.Price ?? activity?.Price),
+            (ProgrammeField.Place, group?.Place?.Venue ?? activity?.Place),
+            (ProgrammeField.Place, group?.Place?.Address),
+        ];
+        return texts.Where(it => title is not null || entry.Ticked.Contains(it.Field)).Select(it => it.Text);
     }
 
     /// <summary>
@@ -234,12 +176,15 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     /// </summary>
     private Task<DeskResponse> RenderPreview(DeskContext at, ImportedList list)
     {
-        var fields = at.SubmittedFields.Where(it => it.Key is "komme" or PersonalDataQuestion.Confirmed).ToDictionary();
+        var isSameText = at.SubmittedFields["lest"] == list.SourceTextDigest;
+        bool IsKept(string name) =>
+            name is ImportedList.AccessField or ImportedList.TimesFromField or PersonalDataQuestion.Confirmed
+            || name.StartsWith(PlaceQuestion.AnswerPrefix, StringComparison.Ordinal)
+            || name.StartsWith(PlaceQuestion.AddressPrefix, StringComparison.Ordinal)
+            || (isSameText && name.StartsWith($"{ImportedList.ChoiceField}-", StringComparison.Ordinal));
+
+        var fields = at.SubmittedFields.Where(it => IsKept(it.Key)).ToDictionary();
         fields["liste"] = list.SourceText;
-        fields["uten"] = list
-            .Rows.Where(it => it.State == ImportedState.LeftOut)
-            .Select(it => $"{it.Number}")
-            .ToArray();
         return renderer.RenderDeskPage<ImportPage>(at with { SubmittedFields = new FormCollection(fields) }, list);
     }
 }

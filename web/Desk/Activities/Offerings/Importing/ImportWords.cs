@@ -1,10 +1,6 @@
-using System.Globalization;
 using NetworkBackend.Lists.Files;
 using NetworkBackend.Lists.Tables;
 using NetworkBackend.Web.Desk.Words;
-using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.Words;
-using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Web.Desk.Offerings.Importing;
 
@@ -18,9 +14,9 @@ internal static class ImportWords
     {
         public string FromAList => words["Tilbud fra en liste", "Tilbod frå ei liste", "Import offerings"];
         public string FromAListLead => words[
-            "Har dere ukeplanen i Excel eller Word? Velg filen, eller lim inn tabellen. Dere ser alt før noe blir lagret.",
-            "Har de vekeplanen i Excel eller Word? Vel fila, eller lim inn tabellen. De ser alt før noko blir lagra.",
-            "Is your weekly timetable in Excel or Word? Upload the file or paste the table. You can check everything before it is saved."];
+            "Har dere ukeplanen i Excel eller Word? Velg filen, eller lim inn tabellen. Dere ser hva som er nytt og endret, før noe blir lagret.",
+            "Har de vekeplanen i Excel eller Word? Vel fila, eller lim inn tabellen. De ser kva som er nytt og endra, før noko blir lagra.",
+            "Is your weekly timetable in Excel or Word? Upload the file or paste the table. You will see what is new or changed before anything is saved."];
         public string ListFile => words[
             "Fil fra Excel eller Word, eller CSV", "Fil frå Excel eller Word, eller CSV", "Excel, Word or CSV file"];
         public string PastedList => words[
@@ -43,9 +39,6 @@ internal static class ImportWords
         public string ReadAgainWithChanges => words["Les på nytt", "Les på nytt", "Update preview"];
         public string AnotherList => words["Velg en annen liste", "Vel ei anna liste", "Choose another list"];
         public string ListAsText => words["Hele listen som tekst", "Heile lista som tekst", "Edit the list as text"];
-        public string SaveAllAsDrafts => words["Lagre som utkast", "Lagre som utkast", "Save as drafts"];
-        public string NothingSavedYet => words[
-            "Ingenting er lagret ennå.", "Ingenting er lagra enno.", "Nothing has been saved yet."];
         public string HowPeopleCome => words[
             "Hvordan kommer folk, når listen ikke sier det?",
             "Korleis kjem folk, når lista ikkje seier det?",
@@ -53,35 +46,76 @@ internal static class ImportWords
         public string RowWhen => words["Dag og tid", "Dag og tid", "Day and time (in Norwegian)"];
         public string RowKind => words["Hva er det?", "Kva er det?", "Type"];
         public string CorrectRow => words["Rett", "Rett", "Edit"];
-        public string LeaveOut => words["Ikke ta med", "Ikkje ta med", "Leave out"];
-        public string InTheList => words["I listen står det", "I lista står det", "In your list"];
-        public string SeeOfferings => words["Se alle tilbudene", "Sjå alle tilboda", "See all offerings"];
-        public string RowIsStored => words[
-            "Finnes fra før med samme dag og tid. Det blir ikke lagt inn på nytt.",
-            "Finst frå før med same dag og tid. Det blir ikkje lagt inn på nytt.",
-            "You already have this offering on the same day and at the same time, so it will be skipped."];
-        public string RowIsPublished => words["Publisert", "Publisert", "Published"];
-        public string RowIsDraft => words["Lagret som utkast", "Lagra som utkast", "Saved as draft"];
-        public string RowIsLeftOut => words["Blir ikke tatt med", "Blir ikkje teken med", "Will be left out"];
-        public string RowPeriod => words["Periode", "Periode", "Dates"];
-        public string RowAccess => words["Oppmøte", "Oppmøte", "How to join"];
-        public string RowForWhom => words["For hvem", "For kven", "Audience"];
-        public string RowAbout => words["Omtale", "Omtale", "Description"];
-        public string RowType => words["Type", "Type", "Type"];
-        public string NotOnHolidays => words[
-            "Tilbudene står ikke på nettsiden på helligdager. Det kan dere endre for hvert tilbud etterpå.",
-            "Tilboda står ikkje på nettsida på heilagdagar. Det kan de endre for kvart tilbod etterpå.",
-            "These offerings will be hidden on public holidays. You can change this for each one afterwards."];
+        public string CorrectList => words["Rett listen", "Rett lista", "Edit the list"];
+        public string NotInList => words["Står ikke i listen", "Står ikkje i lista", "Not in your list"];
+        public string PublishProgramme => words["Publiser programmet", "Publiser programmet", "Publish the programme"];
+        public string SaveNewAsDrafts => words[
+            "Lagre, med de nye som utkast", "Lagre, med dei nye som utkast", "Save, with new items as drafts"];
+        public string NewAreOpenToAll => words[
+            "Åpent for alle og uten påmelding, når raden ikke sier noe annet. Faste tilbud tar fri på helligdager.",
+            "Ope for alle og utan påmelding, når rada ikkje seier noko anna. Faste tilbod tek fri på heilagdagar.",
+            "Open to all with no sign-up, unless the row says otherwise. Weekly groups skip public holidays."];
+        public string InTheHouse => words["I huset", "I huset", "In your building"];
+        public string NewTimesFrom => words[
+            "Fra hvilken dato gjelder de nye tidene?", "Frå kva dato gjeld dei nye tidene?", "When do the new times start?"];
+        public string EarlierDatesKeepTimes => words[
+            "Fram til da møtes de faste gruppene som før. Pris og sted endres med en gang.",
+            "Fram til då møtest dei faste gruppene som før. Pris og stad blir endra med ein gong.",
+            "Weekly groups keep their current times until then. Prices and locations change straight away."];
+        public string ChooseDayOfNewTimes => words[
+            "Velg datoen de nye tidene gjelder fra, høyst ett år fram. Vi har ikke lagret noe ennå.",
+            "Vel datoen dei nye tidene gjeld frå, høgst eitt år fram. Vi har ikkje lagra noko enno.",
+            "Choose when the new times start, no more than a year ahead. Nothing has been saved yet."];
+        public string ListMakesPublic => words[
+            "Det som står i radene du har krysset av. Det du avslutter, tas av programmet.",
+            "Det som står i radene du har kryssa av. Det du avsluttar, blir teke av programmet.",
+            "Everything shown in the rows that you have ticked. Anything you end is taken off the programme."];
+        public string RowIsAbout => words["Raden gjelder", "Rada gjeld", "This row is"];
+        public string RowIsSomethingNew => words["Noe nytt med samme navn", "Noko nytt med same namn", "Something new with the same name"];
+        public string ChangedSinceLastList => words[
+            "Listen sa det samme sist, og dere har valgt noe annet.",
+            "Lista sa det same sist, og de har valt noko anna.",
+            "Your previous list said the same, and you chose something else."];
+        public string AddressStaysWithheld => words[
+            "Adressen holdes fortsatt skjult, men navnet på stedet blir offentlig.",
+            "Adressa blir framleis halden skjult, men namnet på staden blir offentleg.",
+            "The address stays private, but the name of the venue will be public."];
+        public string DatesWithSignUpStay => words[
+            "Noen datoer har påmeldte. De datoene endrer du på hver sin side.",
+            "Nokre datoar har påmelde. Dei datoane endrar du på kvar si side.",
+            "Some dates have sign-ups. Change each of those on its own page."];
+        public string PeopleHaveSignedUp => words[
+            "Noen er påmeldt. De får ikke beskjed om dette.",
+            "Nokon er påmelde. Dei får ikkje beskjed om dette.",
+            "People have signed up. They will not be notified of this."];
+        public string NamesakeHasQuestion => words[
+            "En annen rad med samme navn trenger svar først.",
+            "Ei anna rad med same namn treng svar først.",
+            "Another row with this name needs your attention first."];
+        public string NamesakeWasEnded => words[
+            "Dere har avsluttet et tilbud med dette navnet.",
+            "De har avslutta eit tilbod med dette namnet.",
+            "You have ended an offering with this name."];
+        public string StaysDraft => words["Dette er fortsatt et utkast.", "Dette er framleis eit utkast.", "This is still a draft."];
+        public string StaysPaused => words["Dette har fortsatt pause.", "Dette har framleis pause.", "This is still paused."];
+        public string StaysCalledOff => words[
+            "Dette er fortsatt avlyst eller utsatt.", "Dette er framleis avlyst eller utsett.", "This is still cancelled or postponed."];
+        public string OnlyTimeIsCompared => words[
+            "Listen har et annet sted eller en annen pris. Én rad endrer ikke det for alle datoene.",
+            "Lista har ein annan stad eller ein annan pris. Éi rad endrar ikkje det for alle datoane.",
+            "The list has a different location or price. One row does not change these for every date."];
+        public string SavedExceptQuestions => words[
+            "Det du krysset av, er lagret. Noen rader trenger fortsatt svar.",
+            "Det du kryssa av, er lagra. Nokre rader treng framleis svar.",
+            "The rows that you ticked have been saved. Some rows still need your attention."];
         public string MarksInText => words[
             $"{CellMarks.MarkAsStruck("Slik")} er overstrøket tekst. {CellMarks.Merged} er en celle som er slått sammen med den til venstre.",
             $"{CellMarks.MarkAsStruck("Slik")} er overstroken tekst. {CellMarks.Merged} er ei celle som er slått saman med den til venstre.",
             $"{CellMarks.MarkAsStruck("This")} marks struck-through text. {CellMarks.Merged} marks a cell merged with the one to its left."];
         public string NothingToSave => words[
-            "Ingen rader er klare til å lagres. Svar på spørsmålene ved radene først.",
-            "Ingen rader er klare til å lagrast. Svar på spørsmåla ved radene først.",
-            "No rows are ready to save. Fix the issue shown on each row first."];
-        public string ListIsStored => words[
-            "Tilbudene er lagret allerede.", "Tilboda er alt lagra.", "These offerings have already been saved."];
+            "Ingen rader er krysset av. Svar på spørsmålene ved radene først.",
+            "Ingen rader er kryssa av. Svar på spørsmåla ved radene først.",
+            "No rows are ticked. Fix the issue shown on each row first."];
         public string NoListYet => words[
             "Velg en fil, eller lim inn en tabell.",
             "Vel ei fil, eller lim inn ein tabell.",
@@ -94,6 +128,9 @@ internal static class ImportWords
             "Det står ingenting under overskriftene.",
             "Det står ingenting under overskriftene.",
             "There are no rows below the headings."];
+
+        public string SavedExcept(string[] problems) =>
+            words["Vi har lagret alt unntatt dette. ", "Vi har lagra alt utanom dette. ", "Everything was saved except the following. "] + string.Join(' ', problems);
 
         public string RowLabel(string name) => words[$"Rad {name}", $"Rad {name}", $"Row {name}"];
 
@@ -108,17 +145,6 @@ internal static class ImportWords
                 1 => words[" Én trenger svar.", " Éi treng svar.", " 1 needs your attention."],
                 _ => words[$" {asked} trenger svar.", $" {asked} treng svar.", $" {asked} need your attention."],
             };
-
-        public string PublishCountLabel(int number) => words[
-            $"Publiser {number} tilbud",
-            $"Publiser {number} tilbod",
-            number == 1 ? "Publish 1 offering" : $"Publish {number} offerings"];
-
-        public string ListSavedMessage(int number, bool isPublished) => isPublished
-            ? words[$"{number} tilbud er publisert.", $"{number} tilbod er publiserte.", $"Offerings published: {number}."] : words[
-                    $"{number} tilbud er lagret som utkast.",
-                    $"{number} tilbod er lagra som utkast.",
-                    $"Offerings saved as drafts: {number}."];
 
         public string DescribeFileError(ListFileError error) => error switch
         {
@@ -163,17 +189,5 @@ internal static class ImportWords
                 "Vi kan ikkje lese denne typen fil. Lagre ho som .xlsx, .docx eller .csv, eller lim inn tabellen.",
                 "This file type is not supported. Save it as .xlsx, .docx or .csv, or paste the table."],
         };
-
-        /// <summary>
-        /// Says the first and the last day, e.g. "Fra tirsdag 5. januar 2027"; null if there is neither.
-        /// </summary>
-        public string? DescribeFirstAndLastDay(WeeklyTimes times, SiteWords siteWords)
-        {
-            string Day(DateOnly day) =>
-                string.Create(CultureInfo.InvariantCulture, $"{siteWords.NameOfWeekday(day.DayOfWeek)} {NorwegianDates.FormatDateWithoutYear(day.ToDateTime(default), words)} {day.Year}");
-            var first = times.From is { } from ? $"{words["fra", "frå", "from"]} {Day(from)}" : "";
-            var last = times.Until is { } until ? $"{words["til og med", "til og med", "until"]} {Day(until)}" : "";
-            return $"{first} {last}".Trim() is { Length: > 0 } period ? NorwegianDates.Capitalise(period) : null;
-        }
     }
 }

@@ -1,18 +1,57 @@
 using System.Globalization;
+using NetworkBackend.Agendas;
 using NetworkBackend.Lists.Rows;
+using NetworkBackend.Offerings;
 using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Offerings.Previews;
 
 namespace NetworkBackend.Web.Desk.Offerings.Importing;
 
-/// <summary>A list of offerings at the desk.</summary>
-/// <param name="SourceText">The list as text; empty before there is one.</param>
-/// <param name="Rows">What was read.</param>
-public sealed record ImportedList(string SourceText, ImmutableArray<ImportedRow> Rows)
+/// <summary>A line of a list's preview, with what saving it does.</summary>
+/// <param name="Preview">What the page shows.</param>
+/// <param name="Entry">What is sent if it is ticked, or if it is unchanged; null for nothing.</param>
+public sealed record ListLine(PreviewRow Preview, ListEntry? Entry)
 {
-    public static ImportedList None { get; } = new("", []);
+    /// <summary>The row that its question is about.</summary>
+    public ImportedRow? Row { get; init; }
+
+    /// <summary>What the row may be about, as the options of its question.</summary>
+    public ImmutableArray<(string Value, string Label)> Choices { get; init; } = [];
+
+    /// <summary>True if it gives a group other weekly times.</summary>
+    public bool MovesGroup => Entry?.Group is not null && Entry.Ticked.Contains(ProgrammeField.Times);
+}
+
+/// <summary>A list at the desk, compared with the centre's programme.</summary>
+/// <param name="SourceText">The list as text; empty before there is one.</param>
+public sealed record ImportedList(string SourceText)
+{
+    /// <summary>The name of the input for the day from which new times apply.</summary>
+    public const string TimesFromField = "gjelder-fra";
+
+    /// <summary>The name of the input for how people come to new groups.</summary>
+    public const string AccessField = "komme";
+
+    /// <summary>The name, before a row's number, of the answer about its namesakes.</summary>
+    public const string ChoiceField = "gjelder";
+
+    public static ImportedList None { get; } = new("");
+
+    public ImmutableArray<ImportedRow> Rows { get; init; } = [];
+
+    public ImmutableArray<ListLine> Lines { get; init; } = [];
 
     /// <summary>What was not read, and why.</summary>
     public ImmutableArray<string> NotesOnUnreadParts { get; init; } = [];
+
+    /// <summary>How people come to new groups whose rows do not say it.</summary>
+    public OfferingAccess Access { get; init; }
+
+    public ProgrammePreview Preview => new([.. Lines.Select(it => it.Preview)]);
+
+    public IEnumerable<ListLine> TickedLines => Lines.Where(it => it.Preview is { HasCheckbox: true, IsTicked: true });
+
+    public bool HasQuestions => Lines.Any(it => it.Preview.Section == PreviewSection.Asked);
 
     /// <summary>
     /// A short digest of the text. Corrections belong to this text only. The prefix keeps blank lines at the beginning
@@ -20,33 +59,23 @@ public sealed record ImportedList(string SourceText, ImmutableArray<ImportedRow>
     /// </summary>
     public string SourceTextDigest => Digests.HashInputValues([$"list:{SourceText}"]);
 
-    /// <summary>
-    /// True if each row that is not left out is an offering already, as after a form that was sent twice.
-    /// </summary>
-    public bool IsAlreadyImported =>
-        Rows.Any(it => it.State == ImportedState.Stored)
-        && Rows.All(it => it.State is ImportedState.Stored or ImportedState.LeftOut);
-
-    /// <summary>A digest of each remark that the preview shows, with blanks between them.</summary>
-    public string RemarkDigests => string.Join(' ', Rows.SelectMany(DigestsOfRemarks));
-
     /// <summary>The name of a row's field in the form.</summary>
     public static string InputName(string field, int row) =>
         string.Create(CultureInfo.InvariantCulture, $"{field}-{row}");
 
-    /// <summary>
-    /// Returns whether a preview had this text, and all remarks on the rows to be saved. A correction can bring a new
-    /// one.
-    /// </summary>
-    /// <param name="digest">The <see cref="SourceTextDigest"/> of that preview.</param>
-    /// <param name="remarks">Its <see cref="RemarkDigests"/>.</param>
-    public bool MatchesShownPreview(string digest, string remarks) =>
-        digest == SourceTextDigest
-        && !Rows.Where(it => it.State == ImportedState.Ready)
-            .SelectMany(DigestsOfRemarks)
-            .Except(remarks.Split(' '))
-            .Any();
-
-    private static IEnumerable<string> DigestsOfRemarks(ImportedRow row) =>
-        row.Remarks.Select(it => Digests.HashInputValues([InputName(it.Kind.ToString(), row.Number), .. it.About]));
+    /// <summary>One entry for each ticked or unchanged item. An unchanged group thereby counts as checked.</summary>
+    public ImmutableArray<ListEntry> EntriesToSave()
+    {
+        var unchanged = Lines.Where(it => it.Preview.Section == PreviewSection.Unchanged);
+        var entries = TickedLines.Concat(unchanged).Select(it => it.Entry).OfType<ListEntry>();
+        return
+        [
+            .. from entry in entries
+            group entry by entry.Id into same
+            select same.First() with
+            {
+                Ticked = [.. same.SelectMany(it => it.Ticked)],
+            },
+        ];
+    }
 }

@@ -58,10 +58,10 @@ internal static class ListNoteWords
             ];
             var sentences = notes.Where(it => it.Named.Any()).Select(it => $"{it.Start} {words.JoinFirstFew([.. it.Named])}.{it.End}");
             return !hidden.HasStrikethroughRules ? sentences : sentences.Prepend(words[
-                "Arket har en regel som stryker over tekst (betinget formatering). Vi ser ikke hvor. Kryss av for «Ikke ta med» ved det som er overstrøket.",
-                "Arket har ein regel som stryk over tekst (vilkårsformatering). Vi ser ikkje kvar. Kryss av for «Ikkje ta med» ved det som er overstroke.",
-                "The sheet uses conditional formatting to strike through text, which we cannot detect. Tick "
-                + "‘Leave out’ next to anything that is struck through."]);
+                "Arket har en regel som stryker over tekst (betinget formatering). Vi ser ikke hvor. Fjern krysset ved det som er overstrøket.",
+                "Arket har ein regel som stryk over tekst (vilkårsformatering). Vi ser ikkje kvar. Fjern krysset ved det som er overstroke.",
+                "The sheet uses conditional formatting to strike through text, which we cannot detect. Untick "
+                + "anything that is struck through."]);
         }
 
         public string DescribeRemark(RowRemark remark)
@@ -85,10 +85,10 @@ internal static class ListNoteWords
                     $"Vi fant ingen by i raden, så vi har satt {about[0]}.",
                     $"Vi fann ingen by i rada, så vi har sett {about[0]}.",
                     $"The row has no town, so we used {about[0]}."],
-                RemarkKind.AddressOfCentre => words[
-                    "Raden har ingen adresse, så vi har satt senterets.",
-                    "Rada har inga adresse, så vi har sett adressa til senteret.",
-                    "The row has no address, so we used the centre’s."],
+                RemarkKind.LengthKept => words[
+                    "Raden sier bare når det begynner. Vi regner med at det varer like lenge som før.",
+                    "Rada seier berre når det byrjar. Vi reknar med at det varer like lenge som før.",
+                    "The row only gives a start time, so we assumed it lasts as long as before."],
                 RemarkKind.FarAway => words[
                     $"Vi har lest «{about[0]}» som et sted {about[1]} km fra senteret. Er det feil, så skriv riktig by eller kommune.",
                     $"Vi har lese «{about[0]}» som ein stad {about[1]} km frå senteret. Er det feil, så skriv rett by eller kommune.",
@@ -99,14 +99,10 @@ internal static class ListNoteWords
                         "Dette har inga overskrift, og blir ikkje teke med: ",
                         "Skipped because it has no heading: "]
                     + $"{words.JoinFirstFew([.. about.Select(words.ShortenAndQuote)])}.",
-                RemarkKind.CalledOff => words[
+                _ => words[
                     $"Det står «{about[0]}» i listen.",
                     $"Det står «{about[0]}» i lista.",
                     $"The list says ‘{about[0]}’."],
-                _ => words[
-                    "Dere har et tilbud med samme navn, men annen tid eller annet sted.",
-                    "De har eit tilbod med same namn, men anna tid eller annan stad.",
-                    "You already have an offering with this name at a different time or location."],
             };
         }
 

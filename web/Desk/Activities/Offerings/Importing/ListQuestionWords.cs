@@ -43,9 +43,21 @@ internal static class ListQuestionWords
                     "Kva tider høyrer til kva dag? Skriv til dømes «måndag 10–12, torsdag 18–20».",
                     "Which times go with which day? For example, enter ‘mandag 10–12, torsdag 18–20’."],
                 Unclear.OneDate => words[
-                    $"«{about[0]}» er én dato. Er det hver uke, så skriv ukedagen og «fra» foran datoen. Ellers er det en aktivitet.",
-                    $"«{about[0]}» er éin dato. Er det kvar veke, så skriv vekedagen og «frå» framfor datoen. Elles er det ein aktivitet.",
-                    $"‘{about[0]}’ is a single date. If this runs every week, put the weekday and ‘fra’ before the date. Otherwise, add it as an activity."],
+                    $"Er «{about[0]}» første gang, eller eneste? Skriv ukedagen og «fra» foran datoen, eller gi hver dato og tid sin egen rad.",
+                    $"Er «{about[0]}» første gong, eller einaste? Skriv vekedagen og «frå» framfor datoen, eller gi kvar dato og tid si eiga rad.",
+                    $"Is ‘{about[0]}’ the first date or the only one? Put the weekday and ‘fra’ before it, or give each date and time its own row."],
+                Unclear.OtherWeekday => words[
+                    $"{about[0]} er en annen ukedag enn det står i raden. Rett datoen eller dagen.",
+                    $"{about[0]} er ein annan vekedag enn det står i rada. Rett datoen eller dagen.",
+                    $"{about[0]} does not fall on the weekday in this row. Correct the date or the day."],
+                Unclear.WhichNamesake => words[
+                    "Dere har noe med samme navn fra før. Skal raden endre det, eller er dette noe nytt?",
+                    "De har noko med same namn frå før. Skal rada endre det, eller er dette noko nytt?",
+                    "You already have something with this name. Should the row change it, or is this something new?"],
+                Unclear.ChangeOnItsPage => words[
+                    "Dere har noe med samme navn, som denne raden ikke kan flytte eller avlyse. Gjør det på siden til kurset, gruppa eller aktiviteten.",
+                    "De har noko med same namn, som denne rada ikkje kan flytte eller avlyse. Gjer det på sida til kurset, gruppa eller aktiviteten.",
+                    "You already have something with this name that this row cannot move or cancel. Do that on the page of the course, group or activity."],
                 Unclear.TimeAsDate => words[
                     $"Excel har gjort tiden om til en dato. Skal det stå «{about[0]}»?",
                     $"Excel har gjort tida om til ein dato. Skal det stå «{about[0]}»?",
@@ -59,9 +71,9 @@ internal static class ListQuestionWords
                     $"Kva dato er «{about[0]}»? Skriv {choices}.",
                     $"Which date is ‘{about[0]}’? Enter {choices}."],
                 Unclear.IsOver => words[
-                    $"Siste dag er {about[0]}, så det blir ingen flere ganger. Rett datoen, eller ikke ta med raden.",
-                    $"Siste dag er {about[0]}, så det blir ikkje fleire gonger. Rett datoen, eller ikkje ta med rada.",
-                    $"It ends on {about[0]}, so there are no upcoming dates. Change the date or leave out the row."],
+                    $"Siste dag er {about[0]}, så raden blir ikke tatt med. Rett datoen hvis den er feil.",
+                    $"Siste dag er {about[0]}, så rada blir ikkje teken med. Rett datoen om han er feil.",
+                    $"It ends on {about[0]}, so the row will be left out. Change the date if it is wrong."],
                 Unclear.FirstWeek => words[
                     $"Når er neste gang? Skriv «fra {about[0]}» eller «fra {about[1]}» til slutt.",
                     $"Når er neste gong? Skriv «frå {about[0]}» eller «frå {about[1]}» til slutt.",

@@ -1,0 +1,205 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Offerings;
+using static NetworkBackend.Tests.Offerings.Desk.ListDesk;
+
+namespace NetworkBackend.Tests.Offerings.Desk;
+
+/// <summary>A centre has its programme on the site, and pastes a corrected list.</summary>
+[Collection("desk")]
+[Trait("Size", "rest")]
+public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLifetime
+{
+    private const string Headings = "Navn;Når;Sted;Pris\n";
+
+    private ListDesk _desk = null!;
+
+    public async Task InitializeAsync()
+    {
+        _desk = await Open(gateway);
+        await _desk.PasteAndSave($"{Headings}Tur;tirsdag 11-13\nMiddag;onsdag 15-17;;40");
+    }
+
+    public Task DisposeAsync()
+    {
+        _desk.Dispose();
+        return Task.CompletedTask;
+    }
+
+    [Fact]
+    public async Task new_times_apply_from_the_chosen_day_and_pasting_again_does_not_bring_them_forward()
+    {
+        const string List = $"{Headings}Tur;torsdag 12-14\nMiddag;onsdag 15-17;;50";
+        await _desk.Paste(List);
+        _desk.Editor.Shows("Tirsdager 11–13");
+        await _desk.Save(("gjelder-fra", Day(7)));
+
+        await _desk.Paste(List);
+        _desk.Editor.Shows("Uendret (2)");
+        await _desk.Save();
+
+        Assert.Equal(["1 11 Tur", "2 15 Middag", "9 15 Middag", "10 12 Tur"], await _desk.Agenda(weeks: 2));
+        Assert.Equal("50 kr", (await _desk.Group("Middag")).Text("price"));
+    }
+
+    [Fact]
+    public async Task next_terms_dates_leave_a_gap_after_this_terms_last_day()
+    {
+        await _desk.PasteAndSave($"{Headings}Tur;tirsdag 11-13 til {Day(1)}");
+
+        await _desk.PasteAndSave($"{Headings}Tur;tirsdag 11-13 fra {Day(14)} til {Day(16)}");
+
+        var walks = (await _desk.Agenda(weeks: 4)).Where(it => it.EndsWith("Tur", StringComparison.Ordinal));
+        Assert.Equal(["1 11 Tur", "15 11 Tur"], walks);
+    }
+
+    [Fact]
+    public async Task a_missing_group_stays_until_staff_end_it()
+    {
+        await _desk.PasteAndSave($"{Headings}Tur;tirsdag 11-13");
+        Assert.Equal(["1 11 Tur", "2 15 Middag"], await _desk.Agenda());
+
+        await _desk.Paste($"{Headings}Tur;tirsdag 11-13");
+        _desk.Ticks("Middag")[0].IsChecked = true;
+        await _desk.Save();
+
+        Assert.Equal(["1 11 Tur"], await _desk.Agenda());
+    }
+
+    [Fact]
+    public async Task an_outdated_list_does_not_bring_back_a_group_that_staff_have_ended()
+    {
+        await gateway.Operator.Post($"{await _desk.GroupPath("Middag")}/end", null, IfMatch.Any).IsStatus(200);
+
+        await _desk.PasteAndSave($"{Headings}Tur;tirsdag 11-13\nMiddag;onsdag 15-17;;40");
+
+        Assert.Equal(["1 11 Tur"], await _desk.Agenda());
+    }
+
+    [Fact]
+    public async Task a_list_without_times_changes_only_the_price()
+    {
+        await _desk.PasteAndSave("Navn;Pris\nMiddag;gratis\nTur;20");
+
+        Assert.Equal(["1 11 Tur", "2 15 Middag"], await _desk.Agenda());
+        Assert.Equal("20 kr", (await _desk.Group("Tur")).Text("price"));
+        Assert.DoesNotContain("40 kr", (await _desk.Group("Middag")).Json.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task an_edit_by_staff_an_audience_and_a_withheld_address_do_not_follow_a_new_time()
+    {
+        OfferingId id = new((await _desk.Group("Middag")).Text("id"));
+        var dinner = gateway.Services.GetRequiredService<IGrainFactory>().Offering(id);
+        var facts = (await dinner.Get(Caller.System, default)).Value!.Facts;
+        var edited = facts with { Price = "60 kr", Place = facts.Place with { Address = null } };
+        await dinner.Change(new(Caller.System, gateway.UniqueName("edit"), ""), edited, default).Succeeds();
+
+        await _desk.PasteAndSave("Navn;Når;Sted;Pris;For hvem\nMiddag;onsdag 16-18;Loftet, Prøvegata 1;40;unge");
+
+        var group = await _desk.Group("Middag");
+        Assert.Contains("2 16 Middag", await _desk.Agenda());
+        Assert.Equal("60 kr", group.Text("price"));
+        Assert.Empty(group.Json.GetProperty("forWhom").EnumerateArray());
+        Assert.DoesNotContain("gata 1", group.Json.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task each_unknown_place_is_asked_about_once_and_remembered()
+    {
+        await _desk.Paste(
+            $"{Headings}Yoga;fredag 10-11;Storstua\nSang;mandag 13-14;storstua\nBowling;{Day(2)} 17-19;Kjeglehallen;80"
+        );
+        Assert.Equal(2, _desk.Editor.Page.QuerySelectorAll(".place").Length);
+        _desk.Answer("Storstua");
+        await _desk.Submit();
+        _desk.Editor.Shows("Er «Kjeglehallen» i huset?");
+        Assert.Equal(2, (await _desk.Agenda()).Length);
+
+        _desk.Answer("Kjeglehallen", "Banevegen 3");
+        await _desk.Save();
+        await _desk.PasteAndSave($"{Headings}Quiz;fredag 12-14;Storstua\nKast;lørdag 12-14;Kjeglehallen");
+
+        Assert.Equal(Address, (await _desk.Group("Sang")).Text("address"));
+        Assert.Equal(Address, (await _desk.Group("Quiz")).Text("address"));
+        Assert.StartsWith("Banevegen 3", (await _desk.Group("Kast")).Text("address"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_dated_row_becomes_one_walk_in_activity_and_another_date_is_a_question()
+    {
+        await _desk.PasteAndSave($"{Headings}Bowling;{Day(3)} 17-19");
+        await _desk.PasteAndSave($"{Headings}Bowling;{Day(3)} 18-20");
+        var activity = Assert.Single((await gateway.Public.Get($"/v1/activities?centre={_desk.Centre}")).Items);
+        Assert.Equal("walk-in", activity.GetProperty("access").GetString());
+
+        await _desk.Paste($"{Headings}Bowling;{Day(4)} 18-20");
+        _desk.Editor.Shows("Skal raden endre det, eller er dette noe nytt?");
+        await _desk.Editor.Press("Les på nytt", ("gjelder-2", activity.GetProperty("id").GetString()));
+        await _desk.Save();
+
+        Assert.Equal(["1 11 Tur", "2 15 Middag", "4 18 Bowling"], await _desk.Agenda());
+    }
+
+    [Fact]
+    public async Task a_row_moves_one_day_of_a_course_with_sign_ups_only_when_ticked()
+    {
+        int[] days = [3, 10, 17];
+        var programme = days.Select(it => new
+        {
+            starts = $"{Day(it)}T18:00",
+            ends = $"{Day(it)}T20:00",
+            title = "Samling",
+        });
+        var course = await _desk.OpenActivity(
+            ExampleItems.Activity(
+                _desk.Centre,
+                $"{Day(3)}T18:00",
+                $"{Day(17)}T20:00",
+                seats: 10,
+                place: Address,
+                programme: programme
+            )
+        );
+        var registration = await _desk.SignUp(course);
+        var notices = await _desk.CountNotices(registration);
+
+        await _desk.Paste($"{Headings}Kurs;torsdag 17-19");
+        _desk.Editor.Shows("ikke kan flytte eller avlyse");
+        await _desk.Paste($"{Headings}Kurs;{Day(10)} 17-19");
+        _desk.Editor.Shows("Én påmeldt må få beskjed");
+        Assert.False(_desk.Ticks("Kurs")[0].IsChecked);
+        _desk.Ticks("Kurs")[0].IsChecked = true;
+        await _desk.Save();
+
+        var meetings = (await _desk.Agenda(weeks: 3)).Where(it => it.EndsWith("Kurs", StringComparison.Ordinal));
+        Assert.Equal(["3 18 Kurs", "10 17 Kurs", "17 18 Kurs"], meetings);
+        Assert.Equal(notices + 1, await _desk.CountNotices(registration));
+    }
+
+    [Fact]
+    public async Task a_colleagues_change_shows_the_preview_again_with_its_ticks()
+    {
+        await _desk.Paste($"{Headings}Tur;torsdag 12-14\nMiddag;onsdag 15-17;;50");
+        _desk.Ticks("Tur")[0].IsChecked = false;
+        await gateway
+            .Operator.Patch(await _desk.GroupPath("Middag"), new { price = "45 kr" }, IfMatch.Any)
+            .IsStatus(200);
+
+        await _desk.Submit();
+
+        _desk.Editor.Shows("ikke lagret noe ennå");
+        Assert.False(_desk.Ticks("Tur")[0].IsChecked);
+        Assert.Equal("45 kr", (await _desk.Group("Middag")).Text("price"));
+    }
+
+    [Fact]
+    public async Task new_rows_can_be_saved_as_drafts()
+    {
+        await _desk.Paste($"{Headings}Kor;mandag 18-20\nBowling;{Day(3)} 17-19");
+
+        await _desk.Editor.Press("Lagre, med de nye som utkast");
+
+        _desk.Editor.Shows("De nye er lagret som utkast.");
+        Assert.Equal(["1 11 Tur", "2 15 Middag"], await _desk.Agenda());
+    }
+}
