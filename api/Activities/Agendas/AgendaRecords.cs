@@ -37,6 +37,7 @@ internal sealed record OccurrencePlaceRecord(string? Town, string? Venue, string
 /// <param name="Members">The member organisations that organise it.</param>
 /// <param name="Price">What it costs, as staff wrote it; null if they wrote nothing.</param>
 /// <param name="ForWhom">Whom it is for; empty for everybody.</param>
+/// <param name="Note">A line that staff wrote about this date, such as where to meet. Show it with the date.</param>
 internal sealed record OccurrenceResponse(
     string Id,
     string Title,
@@ -55,7 +56,8 @@ internal sealed record OccurrenceResponse(
     OfferingId? Offering,
     ActivityId? Activity,
     string? Price,
-    ImmutableArray<ForWhom> ForWhom
+    ImmutableArray<ForWhom> ForWhom,
+    string? Note
 )
 {
     public static OccurrenceResponse Of(Occurrence occurrence, SiteContext at)
@@ -70,7 +72,7 @@ internal sealed record OccurrenceResponse(
             occurrence.Precision != TimePrecision.Exact,
             occurrence.State,
             occurrence.Cause,
-            occurrence.Reason ?? entry.ChangeReason,
+            occurrence.Reason ?? at.Words.DescribeCauseAndReason(occurrence),
             occurrence.Way,
             occurrence.Centres.RemoveRange(occurrence.Members()),
             occurrence.Members(),
@@ -84,7 +86,8 @@ internal sealed record OccurrenceResponse(
             occurrence.Offering?.Id,
             occurrence.Activity?.Id,
             occurrence.Price(),
-            occurrence.ForWhom()
+            occurrence.ForWhom(),
+            occurrence.Note
         );
     }
 }

@@ -73,6 +73,8 @@ internal static class OfferingApiRules
             - To hold the offering although the centre is closed that day: `PUT …/dates/2027-03-08` with
               `despiteClosing: true`. Add `times` if they differ from the usual ones.
             - To return a date to the usual schedule: `DELETE …/dates/2027-03-08`. Its attendance count stays.
+            - To tell people something about a date, such as where to meet: `PUT …/dates/2027-03-08` with a `note`, and no
+              other field. It shows wherever the date does, and is deleted two days later. An empty `note` erases it.
             - To record how many people came: `PUT …/dates/2027-03-08` with the number in `came`, and no other field.
               `came: null` changes nothing, and `DELETE …/dates/2027-03-08/came` removes the count.
 

@@ -78,7 +78,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
 
     /// <summary>
     /// One entry for each time that returns, and one for each date that differs. Without its reason, which can name the
-    /// group.
+    /// group, but with its note, which can say where to meet.
     /// </summary>
     internal static IEnumerable<CalendarEntry> CalendarEntriesOf(OfferingCalendar calendar, SiteWords words)
     {
@@ -102,6 +102,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
                 ) with
                 {
                     InsteadOf = occurrence.Starts,
+                    Description = occurrence.Note,
                 };
             }
         }
@@ -115,7 +116,10 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
                 occurrence.Starts,
                 occurrence.Ends,
                 occurrence.State
-            );
+            ) with
+            {
+                Description = occurrence.Note,
+            };
         }
     }
 

@@ -64,6 +64,7 @@ internal enum OfferingDateState
 /// <param name="Reason">What people read about a change; null if nothing changed.</param>
 /// <param name="Id">Its id in the agenda.</param>
 /// <param name="Cause">Why it is cancelled or in doubt; null if it is on.</param>
+/// <param name="Note">A line that staff wrote about this date, such as where to meet. Show it with the date.</param>
 internal sealed record OfferingDateResponse(
     OfferingId Offering,
     string Title,
@@ -72,7 +73,8 @@ internal sealed record OfferingDateResponse(
     OfferingDateState State,
     string? Reason,
     string Id,
-    OccurrenceCause? Cause
+    OccurrenceCause? Cause,
+    string? Note
 )
 {
     public static OfferingDateResponse Of(Occurrence occurrence, string? language)
@@ -90,9 +92,10 @@ internal sealed record OfferingDateResponse(
             occurrence.Starts,
             occurrence.Ends,
             state,
-            occurrence.Reason ?? SiteWords.ForLanguage(language ?? "nb").DescribeCause(occurrence),
+            occurrence.Reason ?? SiteWords.ForLanguage(language ?? "nb").DescribeCauseAndReason(occurrence),
             occurrence.Id,
-            occurrence.Cause
+            occurrence.Cause,
+            occurrence.Note
         );
     }
 }

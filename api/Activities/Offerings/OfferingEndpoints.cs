@@ -273,14 +273,20 @@ internal sealed class OfferingEndpoints : IEndpoints
         }
 
         var body = write.Body;
-        if (body is { Came: not null, IsOnlyAttendanceCount: false })
+        if (body is { Came: not null, KeepsTimes: false })
         {
             return countAlone;
+        }
+
+        if (body.Note is not null && (body.Came is not null || !body.KeepsTimes))
+        {
+            return noteAlone;
         }
 
         var offering = grains.Offering(id);
         var outcome = (body.Came, body.ToWeeklyException(day), body.DespiteClosing) switch
         {
+            _ when body.Note is not null => offering.WriteNote(write.Command, new(day, body.Note), cancellation),
             ({ } people, _, _) => offering.Count(write.Command, day, people, cancellation),
             (_, { } exception, _) => offering.ChangeDate(write.Command, exception, cancellation),
             (_, _, false) => offering.GoOn(write.Command, [day], goesOn: false, cancellation),
@@ -349,6 +355,12 @@ internal sealed class OfferingEndpoints : IEndpoints
         422,
         "offerings.count_alone",
         "Send `came` alone: it changes neither the times of the day nor their reason."
+    );
+
+    private static readonly Problem noteAlone = new(
+        422,
+        "offerings.note_alone",
+        "Send `note` alone: it changes neither the times of the day nor its count."
     );
 
     private static readonly Problem noSuchDay = new(

@@ -27,7 +27,7 @@ internal static class OfferingOperations
         "answerAsHost", "Says whether another centre's offering may be in a centre's house.", Scope)
         .WithAccess(Access.RoleInOrganisationOrOperator(Role.Editor, "the centre whose house it names"));
     public static Operation PutOfferingDate { get; } = Operation.CreateWrite(
-        "putOfferingDate", "Cancels an offering on one day, or gives that day other times.", Scope).WithAccess(editors);
+        "putOfferingDate", "Cancels an offering on one day, or gives that day other times or a note.", Scope).WithAccess(editors);
     public static Operation GetCalendarOfOffering { get; } = Operation.CreateRead("getCalendarOfOffering", "Returns an offering for a participant's own calendar.");
     public static Operation GetCalendarOfOfferings { get; } = Operation.CreateRead(
         "getCalendarOfOfferings", "Returns a centre's offerings as a calendar.") with { Cost = RequestCosts.Page };

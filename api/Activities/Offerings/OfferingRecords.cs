@@ -243,9 +243,15 @@ internal sealed record OfferingDateChange
     [Range(0, MaxPeople)]
     public int? Came { get; init; }
 
-    /// <summary>True if it only says how many people came. Generated clients add an empty list and false.</summary>
+    /// <summary>
+    /// A public line about this date, such as where to meet. Send it alone. An empty text erases it, and null keeps it.
+    /// </summary>
+    [StringLength(DateNoteLimits.Text)]
+    public string? Note { get; init; }
+
+    /// <summary>True if it says nothing about the times. Generated clients add an empty list and false.</summary>
     [JsonIgnore]
-    public bool IsOnlyAttendanceCount => Times is null or [] && Reason is null && DespiteClosing is not true;
+    public bool KeepsTimes => Times is null or [] && Reason is null && DespiteClosing is not true;
 
     /// <summary>Null if it says nothing about the times of the day.</summary>
     public WeeklyException? ToWeeklyException(DateOnly day)

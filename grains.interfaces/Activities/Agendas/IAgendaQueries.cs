@@ -262,7 +262,7 @@ public sealed partial record ShortenedDay(DateOnly Day, int Omitted);
 /// <param name="Without">
 /// Starts of the rule for which the agenda has no occurrence: public holidays, and days with other times.
 /// </param>
-/// <param name="Differing">Occurrences of the rule with another state than the series.</param>
+/// <param name="Differing">Occurrences of the rule with a note, or with another state than the series.</param>
 [GenerateSerializer, Immutable, Alias("offering-series")]
 public sealed partial record OfferingSeries(
     int Number,

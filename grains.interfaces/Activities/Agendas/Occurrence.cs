@@ -189,6 +189,9 @@ public sealed partial record Occurrence(
     /// <summary>True if it takes place and asks nothing of people before they come or ring.</summary>
     public bool IsForAnybody => State == OccurrenceState.On && Way is WayToJoin.WalkIn or WayToJoin.Call;
 
+    /// <summary>What staff wrote about this date of an offering; null for nothing, and if it is cancelled.</summary>
+    public string? Note => IsCancelled ? null : Offering?.Facts.NoteOn(Day);
+
     /// <summary>Its position in the agenda.</summary>
     public AgendaCursor Cursor => new(Starts, Id);
 

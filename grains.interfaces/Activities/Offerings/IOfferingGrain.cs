@@ -59,6 +59,13 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
     [Alias("change-date")]
     Task<Outcome<OfferingView>> ChangeDate(Command command, WeeklyException date, CancellationToken cancellation);
 
+    /// <summary>
+    /// Writes or erases the public line about one date. The date's times stay. A line can also be erased after the
+    /// offering has ended. Idempotent.
+    /// </summary>
+    [Alias("write-note")]
+    Task<Outcome<OfferingView>> WriteNote(Command command, DateNote note, CancellationToken cancellation);
+
     /// <summary>Cancels single times, or restores them. Other times and the counts stay. Idempotent.</summary>
     [Alias("cancel-times")]
     Task<Refusal?> CancelTimes(Command command, TimeCancellation request, CancellationToken cancellation);

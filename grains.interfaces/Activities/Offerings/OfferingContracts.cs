@@ -140,7 +140,15 @@ public sealed partial record OfferingFacts(
     [Text(60, ErasedBy.Nothing, MaxItems = 50, Kind = TextKind.Key, Public = true, KeptIfOmitted = true)]
         ImmutableArray<string>? Tags = null,
     ImmutableArray<NetworkId>? ShownIn = null
-);
+)
+{
+    /// <summary>The lines about single dates, earliest first. In a change, an empty list keeps them.</summary>
+    [Id(0)]
+    public ImmutableArray<DateNote> Notes { get; init; } = [];
+
+    /// <summary>Returns the line about a day; null for none.</summary>
+    public string? NoteOn(DateOnly day) => Notes.FirstOrDefault(it => it.Day == day)?.Text;
+}
 
 /// <summary>How many people came on a day.</summary>
 /// <param name="Day">The day.</param>

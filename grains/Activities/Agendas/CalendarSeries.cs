@@ -106,7 +106,7 @@ internal static class CalendarSeries
             {
                 without.Add(date.Starts);
             }
-            else if (occurrence.State != state)
+            else if (occurrence.State != state || occurrence.Note is not null)
             {
                 differing.Add(occurrence);
             }

@@ -132,10 +132,8 @@ internal sealed partial record Offering
 
         var shownIn = facts.ShownIn ?? storedFacts?.ShownIn ?? [];
         var placed = facts with { ShownIn = shownIn.IsEmpty ? null : shownIn, Place = place.Value };
-        var complete = OfferingFactsFields.All.KeepOmitted(placed, storedFacts) with
-        {
-            Times = facts.Times.WithoutExpiredExceptions(today),
-        };
+        var noted = placed with { Notes = facts.Notes.IsEmpty ? storedFacts?.Notes ?? [] : facts.Notes };
+        var complete = OfferingFactsFields.All.KeepOmitted(noted, storedFacts).WithoutExpiredDates(today);
         return new PreparedOffering(complete, OfferingTexts.ReplaceWithHashes(complete), storedFacts);
     }
 
@@ -234,6 +232,7 @@ internal sealed partial record Offering
                 all with
                 {
                     Texts = [],
+                    Notes = [],
                     Times = all.Times.WithoutExpiredExceptions(Oslo.DayOf(now)),
                 },
                 _ => null
@@ -356,9 +355,7 @@ internal sealed partial record Offering
 
     /// <summary>Forgets days that differed long ago.</summary>
     public Decision<OfferingEvent> RemoveOldExceptions(DateOnly today) =>
-        Facts is null || Facts.Times.WithoutExpiredExceptions(today) == Facts.Times
-            ? Decision.AlreadySo
-            : new OfferingTidied(today);
+        Facts is null || Facts.WithoutExpiredDates(today) == Facts ? Decision.AlreadySo : new OfferingTidied(today);
 
     public Offering With(OfferingEvent change) =>
         change switch
@@ -401,10 +398,7 @@ internal sealed partial record Offering
                 Mentions = Mentions.WithAnswer(answered.Centre, answered.Agrees),
                 Changed = Mentions.IsVisiblyChangedBy(answered.Centre, answered.Agrees) ? answered.At : Changed,
             },
-            OfferingTidied tidied => this with
-            {
-                Facts = Facts! with { Times = Facts.Times.WithoutExpiredExceptions(tidied.On) },
-            },
+            OfferingTidied tidied => this with { Facts = Facts!.WithoutExpiredDates(tidied.On) },
             OfferingNetworkRemoved removed => ApplyEvent(removed),
             OfferingRemovalSeen seen => this with { RemovedFrom = RemovedFrom.WithReasonErasedFor(seen.Network) },
             _ => this,

@@ -95,8 +95,8 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             ),
             .. Deadlines.RowsForChange(
                 $"offering/v:{id}",
-                applied.Before.Facts?.Times.NextExpiryTime,
-                after.Facts!.Times.NextExpiryTime
+                applied.Before.Facts?.NextExpiryTime,
+                after.Facts!.NextExpiryTime
             ),
         ];
     }

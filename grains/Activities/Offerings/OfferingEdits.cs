@@ -23,7 +23,7 @@ internal sealed class OfferingEdits : IEditedTexts<Offering, OfferingEvent>
     )
     {
         var facts = OfferingTexts.WithTexts(state.Facts!, texts.GetValueOrDefault);
-        var rest = facts with { Texts = [], Times = WeeklyTimes.None };
+        var rest = facts.WithoutExpiredDates(today) with { Texts = [], Times = WeeklyTimes.None };
         return
         [
             .. FieldText.ExtractFieldTexts(facts.Texts),

@@ -18,7 +18,7 @@ internal sealed partial class OfferingGrain(
     TimeProvider clock
 ) : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
 {
-    protected override DateTimeOffset? NextDeadline => Committed.Facts?.Times.NextExpiryTime;
+    protected override DateTimeOffset? NextDeadline => Committed.Facts?.NextExpiryTime;
 
     private DateOnly Today => Oslo.DayOf(Clock.GetUtcNow());
 
@@ -211,6 +211,17 @@ internal sealed partial class OfferingGrain(
         );
     }
 
+    public async Task<Outcome<OfferingView>> WriteNote(Command command, DateNote note, CancellationToken cancellation)
+    {
+        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
+        {
+            return OfferingRefusals.NotFound;
+        }
+
+        var noted = facts.WithNote(note, Today);
+        return noted.Succeeded ? await Correct(command, noted.Value, cancellation) : noted.Refusal;
+    }
+
     public async Task<Refusal?> CancelTimes(Command command, TimeCancellation request, CancellationToken cancellation)
     {
         if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
@@ -363,7 +374,7 @@ internal sealed partial class OfferingGrain(
         var version = Journal.LastCommit.Version;
         var facts = Committed.Facts!;
         var today = Today;
-        var kept = OfferingTexts.HashesIn(facts with { Times = facts.Times.WithoutExpiredExceptions(today) });
+        var kept = OfferingTexts.HashesIn(facts.WithoutExpiredDates(today));
         Command command = new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version);
         var extras = AppendExtras.None with { ExtraStatements = [EraseOtherTextsStatement(kept)] };
         await Record(command, it => it.RemoveOldExceptions(today), extras, cancellation);

@@ -40,6 +40,8 @@ internal static class OfferingRefusals
         RefusalKind.Invalid, "offering.no_network", "An offering with the `audience` `members` needs at least one network in `networks`.");
     public static Refusal NotAMember { get; } = new(
         RefusalKind.Invalid, "offering.not_a_member", "The centre is not a member of one of these networks. Use its own, or omit `audience` to show it to everybody.");
+    public static Refusal NoDateForNote { get; } = new(
+        RefusalKind.Invalid, "offering.no_date_for_note", "A `note` is about a date within the coming year on which the offering takes place. Choose such a day.");
     public static Refusal NotOnThen { get; } = new(
         RefusalKind.Invalid, "offering.no_date", "The offering does not take place on this day. Give times to add a date.");
 }

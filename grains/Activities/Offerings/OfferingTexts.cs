@@ -60,14 +60,14 @@ internal static class OfferingTexts
 
     /// <summary>
     /// The facts after a restore has deleted texts. They are known to be outdated, so they count as unchecked: the site
-    /// asks people to ring first, and the centre gets a task. Reasons of dates do not count, because they are also
+    /// asks people to ring first, and the centre gets a task. Reasons and notes of dates do not count, because they are also
     /// deleted when they are old.
     /// </summary>
     /// <param name="hashed">The facts in the backup.</param>
     /// <param name="left">The same with the texts that are left.</param>
     public static OfferingFacts MarkUncheckedIfTextsLost(OfferingFacts hashed, OfferingFacts left)
     {
-        var hasLostText = HashesIn(hashed with { Times = WeeklyTimes.None })
+        var hasLostText = HashesIn(hashed with { Times = WeeklyTimes.None, Notes = [] })
             .Except(HashesIn(ReplaceWithHashes(left)))
             .Any();
         if (!hasLostText)

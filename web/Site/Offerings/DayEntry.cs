@@ -22,7 +22,7 @@ public sealed record DayEntry(string PagePath, string Title, string TitleLanguag
     /// <summary>For lists that show the entry under its first day.</summary>
     public string? LocationAndLastDay => JoinNonEmpty(LocationText, LastDayText);
 
-    /// <summary>Why it is cancelled, in doubt or at another time.</summary>
+    /// <summary>Why it is cancelled, in doubt or at another time, and its note.</summary>
     public string? ChangeReason { get; init; }
 
     /// <summary>How to take part, e.g. "Bare kom".</summary>

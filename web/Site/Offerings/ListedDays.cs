@@ -21,14 +21,14 @@ internal static class ListedDays
         occurrence.Day < firstDay ? firstDay : occurrence.Day;
 
     /// <summary>
-    /// The later dates of each daily offering, by the id of its first. A date that is cancelled, in doubt, or at
+    /// The later dates of each daily offering, by the id of its first. A date that is cancelled, in doubt, has a note, or is at
     /// another time or place is not among them, and so keeps its own row.
     /// </summary>
     /// <param name="week">At most seven days, so that a weekday names one date.</param>
     /// <param name="firstDay">The first of these days.</param>
     public static ILookup<string, Occurrence> DailyRepeatsByFirstId(IEnumerable<Occurrence> week, DateOnly firstDay)
     {
-        var alike = week.Where(it => it is { Activity: null, State: OccurrenceState.On, Reason: null })
+        var alike = week.Where(it => it is { Activity: null, State: OccurrenceState.On, Reason: null, Note: null })
             .Where(it => it.Day >= firstDay)
             .GroupBy(it =>
                 (

@@ -72,11 +72,18 @@ internal static class OccurrenceWords
             _ => null,
         };
 
+        /// <summary>All that differs on a date: why it is cancelled or in doubt, and its note. Null if nothing does.</summary>
+        public string? DescribeCause(Occurrence occurrence) => (words.DescribeCauseAndReason(occurrence), occurrence.Note) switch
+        {
+            ({ } cause, { } note) => cause is [.., '.' or '!' or '?'] ? $"{cause} {note}" : $"{cause}. {note}",
+            var (cause, note) => cause ?? note,
+        };
+
         /// <summary>
         /// Why it is cancelled, in doubt or at another time: its cause, and what staff wrote. Null if there is nothing
         /// to say.
         /// </summary>
-        public string? DescribeCause(Occurrence occurrence)
+        public string? DescribeCauseAndReason(Occurrence occurrence)
         {
             var cause = occurrence switch
             {

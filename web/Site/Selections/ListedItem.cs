@@ -49,6 +49,7 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
             WrittenInText =
             [
                 occurrence.Reason?.TrimEnd('.'),
+                occurrence.Note?.TrimEnd('.'),
                 occurrence.Offering?.Facts.Place.Venue,
                 occurrence.Price()?.TrimEnd('.'),
             ],

@@ -4,7 +4,7 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.FollowedCalendars;
 
 /// <summary>A title or a place that only one date of a series has.</summary>
-internal sealed record DateNote(DateOnly Day, string Text)
+internal sealed record SeriesDateRemark(DateOnly Day, string Text)
 {
     public string Digest => CalendarLink.DigestOf($"{Day.DayNumber} {Text}");
 }
@@ -20,7 +20,7 @@ internal static class SeriesTimes
             select time.From <= today && time.Every == 1 ? time with { From = null } : time,
         ];
 
-    public static IEnumerable<DateNote> NotesOf(ImmutableArray<PublishedEntry> series, DateOnly today) =>
+    public static IEnumerable<SeriesDateRemark> NotesOf(ImmutableArray<PublishedEntry> series, DateOnly today) =>
         from entry in series
         from date in entry.Dates
         where !date.IsCancelled && date.Day >= today
@@ -28,7 +28,7 @@ internal static class SeriesTimes
         let place = date.Place == entry.Place ? null : date.Place
         where title is not null || place is not null
         let text = string.Join(" · ", new[] { title, place }.OfType<string>())
-        select new DateNote(date.Day, Shorten(text));
+        select new SeriesDateRemark(date.Day, Shorten(text));
 
     /// <summary>The coming days on which a date is cancelled, moved to or from, or has a published note.</summary>
     public static ImmutableArray<WeeklyException> ExceptionsOf(

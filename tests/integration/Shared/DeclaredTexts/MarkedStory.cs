@@ -178,6 +178,9 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
                     markers.Fill(OfferingPlaceFields.All, new OfferingPlace("Hamar", null, null, [])),
                     FirstTime: null
                 )
+                {
+                    Notes = [markers.Fill(DateNoteFields.All, new DateNote(NextMonth, null))],
+                }
             );
         var facts = Marked();
         await AssertSucceeded(Grains.Offering(group).Create(By(), Sagatun, facts, publish: true, default));

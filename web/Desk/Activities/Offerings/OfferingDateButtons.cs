@@ -8,6 +8,7 @@ internal static class OfferingDateButtons
     public const string Undo = "angre";
     public const string AsUsual = "vanlig";
     public const string GoAhead = "likevel";
+    public const string WriteNote = "beskjed";
 
-    public static ImmutableArray<string> All { get; } = [Cancel, ChangeTime, Undo, AsUsual, GoAhead];
+    public static ImmutableArray<string> All { get; } = [Cancel, ChangeTime, Undo, AsUsual, GoAhead, WriteNote];
 }

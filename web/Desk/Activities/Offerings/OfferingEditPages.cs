@@ -24,6 +24,9 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     /// <summary>The number of next dates that a page shows of each offering.</summary>
     public const int MaxDates = 8;
 
+    /// <summary>The name of the input for a date's public line.</summary>
+    public const string NoteField = "beskjed";
+
     /// <summary>How far ahead the next dates are searched.</summary>
     public const int DaysAhead = 400;
 
@@ -38,7 +41,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         new("offeringPage", "GET", OfferingLinks.Route, Role.Reader, Show),
         new("saveOffering", "POST", OfferingLinks.Route, Role.Editor, Save) { AllowedButtonValues = [OfferingButtons.Publish] },
         new("changeOfferingDate", "POST", OfferingLinks.Route.ChangeDate, Role.Editor, WithRouteItemOrRedirect(FindOwnOffering, ChangeDate))
-            { FindPublicTexts = TextsToPublish.FromExceptionReason, ButtonName = "svar", AllowedButtonValues = OfferingDateButtons.All },
+            { FindPublicTexts = ReadReasonAndNote, ButtonName = "svar", AllowedButtonValues = OfferingDateButtons.All },
         new("countOffering", "POST", OfferingLinks.Route.Count, Role.Editor, WithRouteItemOrRedirect(FindOwnOffering, Count)),
         new("confirmOffering", "POST", OfferingLinks.Route.ConfirmStillCorrect, Role.Editor, WithRouteItemOrRedirect(FindOwnOffering, ConfirmStillCorrect)),
         new("endOfferingPage", "GET", OfferingLinks.Route.End, Role.Editor, ShowEndConfirmation),
@@ -188,6 +191,11 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             return await Show(request.WithError(request.Context.Words.NoSuchDay), cancellation);
         }
 
+        if (answer == OfferingDateButtons.WriteNote)
+        {
+            return await WriteNote(request, savedOffering.Id, day, cancellation);
+        }
+
         if (answer == OfferingDateButtons.ChangeTime && time is null)
         {
             return await Show(request.WithError(request.Context.Words.NoSuchTime), cancellation);
@@ -274,6 +282,26 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var redirect = RedirectBack(request, message);
         return message == OfferingMessages.DateCancelled ? redirect.OfferingToShare(day, day) : redirect;
     }
+
+    private async Task<DeskResponse> WriteNote(
+        DeskRequest request,
+        OfferingId id,
+        DateOnly day,
+        CancellationToken cancellation
+    )
+    {
+        DateNote note = new(day, request.ReadLineOrNull(NoteField, DateNoteLimits.Text));
+        var written = await grains.Offering(id).WriteNote(request.CreateCommand(), note, cancellation);
+        var message = note.Text is null ? OfferingMessages.NoteErased : OfferingMessages.NoteSaved;
+        return written.Succeeded
+            ? RedirectToOffering(request, message)
+            : await Show(request.WithError(written.Refusal), cancellation);
+    }
+
+    private static Task<TextsToPublish?> ReadReasonAndNote(DeskRequest request, CancellationToken _) =>
+        Task.FromResult<TextsToPublish?>(
+            TextsToPublish.FromFormTexts([], request.ReadText("grunn"), request.ReadText(NoteField))
+        );
 
     private async Task<bool> IsHouseClosed(
         DeskRequest request,

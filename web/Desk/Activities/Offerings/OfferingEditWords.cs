@@ -30,9 +30,9 @@ internal static class OfferingEditWords
         public string Cancelled => words["Avlyst", "Avlyst", "Cancelled"];
         public string CancelThisTime => words["Avlys denne gangen", "Avlys denne gongen", "Cancel this date"];
         public string ChooseDateToChange => words[
-            "Velg en dag for å avlyse eller endre tiden.",
-            "Vel ein dag for å avlyse eller endre tida.",
-            "Choose a date to cancel it or change its time."];
+            "Velg en dag for å avlyse, endre tiden eller gi en beskjed.",
+            "Vel ein dag for å avlyse, endre tida eller gi ein beskjed.",
+            "Choose a date to cancel it, change its time or add a note."];
         public string EditorsChangeDates => words[
             "Du kan lese, men ikke endre.",
             "Du kan lese, men ikkje endre.",

@@ -36,7 +36,11 @@ internal static class OfferingHelp
                     $"Opne tilbodet og vel ein dag under **{words.NextTimes}** for å avlyse "
                         + "han, eller endre tida eller talet på plassar.",
                     "To cancel another date, or change its time or places, open the offering "
-                        + $"and choose it under **{words.NextTimes}**."]),
+                        + $"and choose it under **{words.NextTimes}**."],
+                words[
+                    $"Der kan du også skrive en **{words.NoteOfDate}**, for eksempel hvor dere møtes. Vi sletter den to dager etter.",
+                    $"Der kan du òg skrive ein **{words.NoteOfDate}**, til dømes kvar de møtest. Vi slettar han to dagar etter.",
+                    $"There you can also add a **{words.NoteOfDate}**, such as where to meet. We erase it two days later."]),
             new(words["Holde lista riktig", "Halde lista rett", "Keep your offerings up to date"],
                 words[
                     "Etter 90 dager spør vi om det fortsatt stemmer. Uten svar forsvinner tilbudet fra listene etter 180 dager.",

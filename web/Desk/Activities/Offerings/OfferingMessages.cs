@@ -26,6 +26,15 @@ internal sealed class OfferingMessages : IDeskMessages
         "Takk! No veit folk at det stemmer.",
         "Thank you. The offering is marked as up to date.");
 
+    public static DeskMessage NoteSaved { get; } = new(
+        "dag-beskjed",
+        "Beskjeden står ved datoen på nettsiden.",
+        "Beskjeden står ved datoen på nettsida.",
+        "Your note is now shown next to the date on the site.");
+
+    public static DeskMessage NoteErased { get; } =
+        new("dag-beskjed-slettet", "Beskjeden er slettet.", "Beskjeden er sletta.", "Note erased.");
+
     public static DeskMessage DateCancelled { get; } = new(
         "avlyst",
         "Avlyst denne gangen. Alle andre dager er som før.",
@@ -142,6 +151,11 @@ internal sealed class OfferingMessages : IDeskMessages
             "Det er ikke noe denne dagen. Skriv når det begynner og slutter.",
             "Det er ikkje noko denne dagen. Skriv når det byrjar og sluttar.",
             "Nothing is scheduled for this day. Enter a start and end time."),
+        new(
+            "offering.no_date_for_note",
+            "Beskjeden må gjelde en dag dere møtes det neste året.",
+            "Beskjeden må gjelde ein dag de møtest det neste året.",
+            "A note must be for a date on which the offering takes place within the next year."),
         new(
             "offering.counted_early",
             "Dagen har ikke vært ennå.",
