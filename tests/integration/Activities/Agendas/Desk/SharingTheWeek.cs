@@ -142,6 +142,7 @@ public sealed class SharingTheWeek(FailingCommands gateway) : IAsyncLifetime
     [InlineData("/en/nyheter?tema=hope", true)]
     [InlineData("/ressurser?slag=booklet", true)]
     [InlineData("/sentre?sted=Elverum", true)]
+    [InlineData("/sok?q=tur", true)]
     [InlineData("/del?list=activities&days=7", true)]
     [InlineData("/sentre/{0}?tema=hope", false)]
     [InlineData("/om?sted=Hamar", false)]
