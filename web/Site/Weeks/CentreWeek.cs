@@ -90,7 +90,7 @@ public sealed class CentreWeek(SiteContext at, PublicDays programme, Door door)
             var others =
                 titles.Length > TitlesInPreview ? $" {Words.AndOthersLabel(titles.Length - TitlesInPreview)}" : "";
             var takingPlace = string.Join(", ", titles.Take(TitlesInPreview)) + others;
-            return $"{WeekRow.JoinSentences([Dates, .. closings, .. cancelled, takingPlace])}.";
+            return $"{SentenceList.Join([Dates, .. closings, .. cancelled, takingPlace])}.";
         }
     }
 
@@ -106,7 +106,7 @@ public sealed class CentreWeek(SiteContext at, PublicDays programme, Door door)
             ])
         );
         var contact = JoinLines(
-            WeekRow.JoinSentences(Address, Telephone is null ? null : $"{Words.Telephone} {Telephone}"),
+            SentenceList.Join(Address, Telephone is null ? null : $"{Words.Telephone} {Telephone}"),
             OpeningLines.IsEmpty ? null : $"{Words.OpenLabel}: {string.Join(", ", OpeningLines)}",
             $"{Words.SeeChanges}: {at.PublicOrigin}{Path}"
         );

@@ -3,6 +3,7 @@ using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Weeks;
 
@@ -61,7 +62,7 @@ public sealed record WeekRow(Occurrence Occurrence, DayEntry Entry, DateOnly Day
         var price = occurrence.Price()?.TrimEnd('.') ?? (occurrence.Offering is null ? null : words.IsFree);
         var isPriceShort = price is { Length: <= MaxPriceLength };
         var takesSignUps = occurrence is { State: OccurrenceState.On, Way: WayToJoin.SignUp };
-        var details = JoinSentences(
+        var details = SentenceList.Join(
             IsOnlyInHouse(occurrence, centre) ? null : entry.LocationText,
             entry.LastDayText is { } lastDay ? NorwegianDates.Capitalise(lastDay) : null,
             words.DescribeAudience(occurrence.ForWhom()),
@@ -94,11 +95,8 @@ public sealed record WeekRow(Occurrence Occurrence, DayEntry Entry, DateOnly Day
             (_, null) => what,
             _ => $"{what}, {price}",
         };
-        return JoinSentences(start, Remark, Details)!;
+        return SentenceList.Join(start, Remark, Details)!;
     }
-
-    internal static string? JoinSentences(params string?[] sentences) =>
-        string.Join(". ", sentences.Where(it => !string.IsNullOrEmpty(it))) is { Length: > 0 } text ? text : null;
 
     /// <summary>The week says once that people can just come, so every other row has to say something.</summary>
     private static string? DescribeHowToJoin(Occurrence occurrence, SiteContext at) =>

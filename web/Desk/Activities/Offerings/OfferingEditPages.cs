@@ -280,7 +280,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             _ => OfferingMessages.DateCancelled,
         };
         var redirect = RedirectBack(request, message);
-        return message == OfferingMessages.DateCancelled ? redirect.OfferingToShare(day, day) : redirect;
+        return message == OfferingMessages.DateCancelled ? redirect.WithShareOffer(day, day) : redirect;
     }
 
     private async Task<DeskResponse> WriteNote(

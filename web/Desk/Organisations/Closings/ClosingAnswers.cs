@@ -53,7 +53,7 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
         };
         var redirect = await RedirectToCalls(request, outcome.Value!, returnPath, message, cancellation);
         return outcome.Value!.IsFinished
-            ? redirect.OfferingToShare(question.Query.From, question.Query.Until)
+            ? redirect.WithShareOffer(question.Query.From, question.Query.Until)
             : redirect;
     }
 

@@ -137,7 +137,7 @@ internal sealed class HoursPages(
                 guests.IsEmpty ? links.Hours.Path : links.Closing(exception.Date, exception.Last),
                 OpenDoorsMessages.Closed
             )
-            .OfferingToShare(exception.Date, exception.Last);
+            .WithShareOffer(exception.Date, exception.Last);
     }
 
     /// <summary>An exception that a colleague has removed meanwhile stays away.</summary>

@@ -111,7 +111,7 @@ public sealed record DeskResponse
     public const string DoneParameter = "gjort";
 
     /// <summary>The same redirect, whose success message offers to share what has changed on some days.</summary>
-    internal DeskResponse OfferingToShare(DateOnly first, DateOnly last) =>
+    internal DeskResponse WithShareOffer(DateOnly first, DateOnly last) =>
         this with
         {
             RedirectTo = WithParameter(RedirectTo!, DayRange.Parameter, new DayRange(first, last).Format()),
