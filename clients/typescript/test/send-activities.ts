@@ -11,7 +11,8 @@ export async function sendActivities(client: NetworkClient, owner: string, items
   };
   for (const [id, item] of items) {
     const sent = await client.externalActivities.put(owner, id, item).catch(report(id));
-    if (sent?.off) console.warn(`Staff have called off ${id}: see ${sent.id}.`);
+    if (sent?.off) console.warn(`${id} is called off: see ${sent.id}.`);
+    else if (sent?.waiting.length) failures.push(`${id}: not applied: ${sent.waiting}`);
   }
   for await (const { externalId } of client.externalActivities.list(owner)) {
     if (items.has(externalId)) continue;

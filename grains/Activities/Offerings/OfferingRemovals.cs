@@ -21,7 +21,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
         [
             .. RemovedNetworks.NewRemovals(before.RemovedFrom, after.RemovedFrom),
             .. Mentions.RemovalsBetween(before.Mentions, after.Mentions),
-            .. Removal.ForFlagChange(Ended, before.State == OfferingState.Ended, after.State == OfferingState.Ended),
+            .. Removal.RemovalsAndReversalsBetween(EndRemovals(before), EndRemovals(after)),
             .. Removal.ForFlagChange(Paused, before.State == OfferingState.Paused, after.State == OfferingState.Paused),
             .. Removal.RemovalsAndReversalsBetween(MembersOnlyRemovals(before), MembersOnlyRemovals(after)),
             .. ClosedDayRemovals.RemovalsBetween(before.Facts!.Times, after.Facts!.Times, transition.Today),
@@ -35,6 +35,11 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
         var facts = state.Facts!;
         return removal.ActionCode switch
         {
+            Ended when state.State != OfferingState.Ended && removal.AffectedIdsOrDates.Length > 0 => RepeatEndBySender(
+                state,
+                Enum.Parse<ProgrammeSender>(removal.AffectedIdsOrDates),
+                context.Now
+            ),
             Ended => state.ChangeState(Caller.System, OfferingState.Ended, context.Now),
             Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
                 new OfferingHostAnswered(new OrganisationId(removal.AffectedIdsOrDates), Agrees: false, context.Now),
@@ -60,6 +65,20 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
 
         Decision<OfferingEvent> Write(OfferingFacts changed) => state.ReplaceFacts(Caller.System, changed, context.Now);
     }
+
+    /// <summary>The step names the sender that has ended it, which can still bring it back after a restore.</summary>
+    private static Removal[] EndRemovals(Offering offering) =>
+        offering.State == OfferingState.Ended ? [new(Ended, $"{offering.EndedBy}")] : [];
+
+    private static ImmutableArray<OfferingEvent> RepeatEndBySender(
+        Offering state,
+        ProgrammeSender sender,
+        DateTimeOffset now
+    ) =>
+        [
+            new OfferingSent(SentProgramme.AfterEnding(sender, state.Sent)),
+            new OfferingMoved(OfferingState.Ended, now) { Sender = sender },
+        ];
 
     private static OfferingFacts WithoutNetwork(OfferingFacts facts, NetworkId network)
     {

@@ -112,12 +112,13 @@ internal static class WeeklyChanges
     private static bool Continues(WeeklyTime wanted, WeeklyTime stored, DateOnly first)
     {
         var hasEnded = stored.Until < first;
-        return !hasEnded && HaveSameDates(Alone(stored with { Until = wanted.Until }), Alone(wanted), first);
+        return !hasEnded
+            && HaveSameDates(WeekWithOnly(stored with { Until = wanted.Until }), WeekWithOnly(wanted), first);
     }
 
-    private static bool HasDate(WeeklyTime time) => Alone(time).Check()?.Code != WeeklyRefusals.NoDate.Code;
+    private static bool HasDate(WeeklyTime time) => WeekWithOnly(time).Check()?.Code != WeeklyRefusals.NoDate.Code;
 
-    private static WeeklyTimes Alone(WeeklyTime time) => WeeklyTimes.None with { Times = [time] };
+    private static WeeklyTimes WeekWithOnly(WeeklyTime time) => WeeklyTimes.None with { Times = [time] };
 
     private static DateOnly? Earlier(DateOnly? one, DateOnly? other) => new[] { one, other }.Min();
 }

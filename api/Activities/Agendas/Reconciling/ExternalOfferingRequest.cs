@@ -70,7 +70,7 @@ internal sealed record ExternalOfferingRequest
     [StringLength(OfferingPlaceLimits.Venue)]
     public string? Venue { get; init; }
 
-    /// <summary>The street address. Without it, people get the address when they make contact.</summary>
+    /// <summary>The street address. If a new offering has none, people get the address when they make contact.</summary>
     [StringLength(OfferingPlaceLimits.Address)]
     public string? Address { get; init; }
 
@@ -133,7 +133,8 @@ internal sealed record ExternalOfferingRequest
     /// <summary>The problem with fields that do not fit together; null for none.</summary>
     public Problem? Check()
     {
-        if (IsForMembers == Networks is null or [])
+        var hasNetworks = Networks is { IsEmpty: false };
+        if (IsForMembers != hasNetworks)
         {
             return GatewayProblems.Shape.WithErrors([
                 new("$.networks", ["goes together with the audience members: send both, or neither"]),
@@ -193,5 +194,5 @@ internal sealed record ExternalOfferingRequest
     private WantedPlace? ToPlace() =>
         (Town ?? Venue ?? Address) is null && Location is null
             ? null
-            : new(Town, Venue, Address, Location?.ToLocation());
+            : new WantedPlace(Town, Venue, Address, Location?.ToLocation()) { KeepsOmitted = true };
 }

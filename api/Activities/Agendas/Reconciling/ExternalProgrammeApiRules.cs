@@ -10,7 +10,7 @@ internal static class ExternalProgrammeApiRules
             """
             Send every item as often as you like, without `If-Match` or `Idempotency-Key`. The `externalId` belongs to
             the owner, so it also holds with another API key. It has up to 500 characters, and letter case counts.
-            Percent-encode it, also its slashes. Only the owner's editors can read it.
+            Percent-encode it, also its slashes. Only the owner's editors can read it, and it cannot be erased.
 
             **A field changes only when you have changed it since your last `PUT`.** An omitted field changes nothing,
             and an empty string or list removes its value.
@@ -19,11 +19,11 @@ internal static class ExternalProgrammeApiRules
             |---|---|---|
             | You send a new item. | It is published. With `publish: false`, staff get a draft. | `created` |
             | You send it again. | Nothing is written. | `unchanged` |
-            | You change fields. | They change, and each participant gets one notice. | `changed` |
+            | You change fields. | They change, and each participant of an activity gets one notice. | `changed` |
             | Staff edit a field. | Their value stays until you change that field. | `unchanged` |
             | Staff cancel a date, or pause, end, postpone or cancel the item. | That stays, whatever you send. `off` is true for a whole item. | `unchanged` |
             | You delete it, and send it later. | It returns with its address, counts and participants. | `changed` |
-            | You send `adopt` with the id of an existing item. | That item gets your id instead of any earlier one, and the values that you send. | `changed` or `unchanged` |
+            | You send `adopt` with the id of an existing item. | That item gets your id, unless it has one, and all values that you send. A draft waits for staff to publish it. | `changed` or `unchanged` |
 
             `waiting` names the changes that cannot be applied, such as a new time for a cancelled activity. Your next
             `PUT` tries them again.
@@ -41,8 +41,11 @@ internal static class ExternalProgrammeApiRules
             `exceptions` are all the coming dates that you have cancelled or moved. One that you no longer list is as
             usual again.
 
-            `town`, `venue`, `address` and `location` change together, so send all that apply. If the offering withholds
-            its address, yours is not published unless you add `revealAddress: true`.
+            Send `town` with any `venue`, `address` or `location`. A new town removes a venue or an address that you omit.
+            If the offering withholds its address, yours is not published unless you add `revealAddress: true`, and
+            `waiting` has `place` once.
+
+            A date with seats is an activity of its own. It neither moves nor ends with the offering.
 
             An offering that you keep sending counts as checked, so staff are not asked whether it is still right.
             """

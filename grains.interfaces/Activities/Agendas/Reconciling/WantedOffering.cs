@@ -105,4 +105,9 @@ public sealed partial record WantedPeriod(DateOnly? From, DateOnly? Until);
 
 /// <summary>A whole place, with the meanings of <see cref="OfferingPlace"/>.</summary>
 [GenerateSerializer, Immutable, Alias("wanted-place")]
-public sealed partial record WantedPlace(string? Town, string? Venue, string? Address, Location? Location);
+public sealed partial record WantedPlace(string? Town, string? Venue, string? Address, Location? Location)
+{
+    /// <summary>True if a venue or an address that is null keeps the stored one, as long as the town is the same.</summary>
+    [Id(0)]
+    public bool KeepsOmitted { get; init; }
+}

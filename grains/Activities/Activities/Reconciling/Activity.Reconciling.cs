@@ -32,11 +32,11 @@ internal sealed partial record Activity
             reason.Hash,
             now
         );
-        if (HaltState == ActivityHaltState.Postponed)
-        {
-            return cancelled;
-        }
+        return HaltState == ActivityHaltState.Postponed ? cancelled : MarkAsCancelledBy(sender, cancelled);
+    }
 
+    public static Decision<ActivityEvent> MarkAsCancelledBy(ProgrammeSender sender, Decision<ActivityEvent> cancelled)
+    {
         var marked = cancelled.Events.Select(it =>
             it is ActivityReshaped reshaped ? reshaped with { Sender = sender } : it
         );
@@ -65,7 +65,7 @@ internal sealed partial record Activity
         return Reshape(by, basedOn: null, change, reason.Hash, now);
     }
 
-    /// <summary>An edit that has a reason only if it needs one. Registration follows how people come.</summary>
+    /// <summary>An edit that has a reason only if it needs one.</summary>
     public Decision<ActivityEvent> EditForSender(
         ActivityEdit edit,
         StoredText reason,
@@ -80,20 +80,12 @@ internal sealed partial record Activity
             Reason = reason.Body,
         };
         var moves = IsPublic && IsReshapedBy(explained, ScheduleEdits.Apply(Schedule, explained.Change, now).Value);
-        return EditAndReschedule(basedOn: null, moves ? explained : edit, reason.Hash, context, checks, now)
-            .Then(events => With(events).FollowWayToJoin(Facts!.Profile, checks.By, now));
+        return EditAndReschedule(basedOn: null, moves ? explained : edit, reason.Hash, context, checks, now);
     }
 
-    private Decision<ActivityEvent> FollowWayToJoin(ActivityProfile before, Caller by, DateTimeOffset now)
-    {
-        var after = Facts!.Profile;
-        if ((after.Access, after.SignUpUrl) == (before.Access, before.SignUpUrl))
-        {
-            return Decision.AlreadySo;
-        }
-
-        return State == ActivityState.Confirmed
+    /// <summary>Closes a registration that nobody needs any more, or opens one that the sender asks for.</summary>
+    public Decision<ActivityEvent> FollowWayToJoin(Caller by, bool asksForSignUpHere, DateTimeOffset now) =>
+        State == ActivityState.Confirmed && asksForSignUpHere
             ? AdvancePhase(by, ActivityStep.Publish, now)
             : CloseUnneededRegistration(now);
-    }
 }

@@ -30,7 +30,8 @@ internal sealed partial class ActivityGrain : IActivityReconciling
 
         // A sender that repeats itself costs no query.
         var plan = reconciler.Plan();
-        return plan.Applied.IsEmpty && reconciler.Note(plan).IsEmpty && reconciliation.NewExternalId is null
+        return
+            plan.Applied.IsEmpty && reconciler.ToBookkeepingEvents(plan).IsEmpty && reconciliation.NewExternalId is null
             ? plan.ToResult(Committed.HaltState != ActivityHaltState.None)
             : await ChangeAsWanted(command, reconciliation, wanted, cancellation);
     }

@@ -1,4 +1,5 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Activities;
 
@@ -29,6 +30,9 @@ internal sealed class ActivityReconciler(
     }
 
     private WantedDays Days => new(activity.Schedule, wanted, _sent, now);
+
+    /// <summary>Removing the link to another sign-up does not ask for one here, where nobody would look.</summary>
+    private bool AsksForSignUpHere => wanted.Seats is not null || wanted.Access == OfferingAccess.SignUp;
 
     private bool IsHeld => activity.Phase >= ActivityPhase.Held;
 
@@ -151,10 +155,15 @@ internal sealed class ActivityReconciler(
         var edit = ToEdit(plan.Applied);
         var resumes = state is WantedState.Published or WantedState.Draft;
         var resumed = resumes ? activity.ResumeForSender(by, edit?.Change.Time, reason, now) : Decision.AlreadySo;
-        return resumed.Then(Edit).Then(ChangeState).Then(_ => Note(plan));
+        return resumed.Then(Edit).Then(FollowSignUp).Then(ChangeState).Then(_ => ToBookkeepingEvents(plan));
 
         Decision<ActivityEvent> Edit(ImmutableArray<ActivityEvent> events) =>
             edit is null ? Decision.AlreadySo : activity.With(events).EditForSender(edit, reason, context, checks, now);
+
+        Decision<ActivityEvent> FollowSignUp(ImmutableArray<ActivityEvent> events) =>
+            plan.Applied.Any(it => it is ProgrammeField.Access or ProgrammeField.SignUpUrl or ProgrammeField.Seats)
+                ? activity.With(events).FollowWayToJoin(by, AsksForSignUpHere, now)
+                : Decision.AlreadySo;
 
         Decision<ActivityEvent> ChangeState(ImmutableArray<ActivityEvent> events) =>
             state switch
@@ -166,7 +175,7 @@ internal sealed class ActivityReconciler(
     }
 
     /// <summary>The events that only remember what was sent, and whether people should ring first.</summary>
-    public ImmutableArray<ActivityEvent> Note(ReconciliationPlan plan)
+    public ImmutableArray<ActivityEvent> ToBookkeepingEvents(ReconciliationPlan plan)
     {
         var wasUnconfirmed = activity.ScheduleDoubts.IsUnconfirmed;
         var isUnconfirmed = plan.LeavesUnconfirmed(reconciliation, wasUnconfirmed);
@@ -190,8 +199,16 @@ internal sealed class ActivityReconciler(
     {
         var isOwnCancellation = activity.CancelledBy == reconciliation.Sender;
         var hasBegun = activity.IsPublic && activity.Schedule.HasBegun(now);
+
+        // A program that has adopted a draft of staff is told that it waits for them.
+        var isDraftOfStaff = !activity.IsPublic && _sent.State != WantedState.Draft;
+        var waitsForStaff = isDraftOfStaff && reconciliation.Sender == ProgrammeSender.Program;
         return (wanted.State, activity.HaltState) switch
         {
+            (WantedState.Published, ActivityHaltState.None) when waitsForStaff => Difference(
+                isChanged,
+                canChange: false
+            ),
             (WantedState.Ended, ActivityHaltState.None) => Difference(isChanged, canChange: !hasBegun),
             (WantedState.Ended, ActivityHaltState.Postponed) => Difference(isChanged, canChange: true),
             (WantedState.Published, ActivityHaltState.None) when !activity.IsPublic => Difference(

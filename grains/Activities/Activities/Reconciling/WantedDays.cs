@@ -41,7 +41,7 @@ internal sealed class WantedDays(Schedule schedule, WantedActivity wanted, SentP
         }
     }
 
-    private bool IsOneTimeForCourse => schedule.MeetingDays.Length > 1 && wanted.Sessions is null or [];
+    private bool IsOneTimeForCourse => schedule.MeetingDays.Length > 1 && wanted.Sessions is null;
 
     /// <summary>The sender's sessions, without those on days that staff have cancelled.</summary>
     private ImmutableArray<ProgrammeSession> KeptSessions

@@ -35,11 +35,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             select new Removal(RegistrationCancelled, $"{seat.Registration},{seat.Cause.LowerCaseName()}");
         return
         [
-            .. Removal.ForFlagChange(
-                Cancelled,
-                before.HaltState == ActivityHaltState.Cancelled,
-                after.HaltState == ActivityHaltState.Cancelled
-            ),
+            .. Removal.RemovalsAndReversalsBetween(CancelRemovals(before), CancelRemovals(after)),
             .. Removal.ForFlagChange(
                 Postponed,
                 before.HaltState == ActivityHaltState.Postponed,
@@ -75,11 +71,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         var partners = facts.Profile.Partners.RemoveAll(it => PartnerKey(it) == removal.AffectedIdsOrDates);
         return removal.ActionCode switch
         {
-            Cancelled when state.HaltState != ActivityHaltState.Cancelled => RepeatCancelOrPostpone(
-                state,
-                ActivityShape.Cancelled,
-                context.Now
-            ),
+            Cancelled when state.HaltState != ActivityHaltState.Cancelled => RepeatCancel(state, removal, context.Now),
             Postponed when state.HaltState != ActivityHaltState.Postponed => RepeatCancelOrPostpone(
                 state,
                 ActivityShape.Postponed,
@@ -205,6 +197,24 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         facts.Profile.Network is { } network ? [network.Value] : [];
 
     private static string PartnerKey(ActivityPartner partner) => $"{partner.Id},{partner.Role.LowerCaseName()}";
+
+    /// <summary>The step names the sender that has cancelled it, which can still bring it back after a restore.</summary>
+    private static Removal[] CancelRemovals(Activity activity) =>
+        activity.HaltState == ActivityHaltState.Cancelled ? [new(Cancelled, $"{activity.CancelledBy}")] : [];
+
+    private static Decision<ActivityEvent> RepeatCancel(Activity activity, Removal removal, DateTimeOffset now)
+    {
+        var decision = RepeatCancelOrPostpone(activity, ActivityShape.Cancelled, now);
+        if (removal.AffectedIdsOrDates.Length == 0)
+        {
+            return decision;
+        }
+
+        var sender = Enum.Parse<ProgrammeSender>(removal.AffectedIdsOrDates);
+        return Activity
+            .MarkAsCancelledBy(sender, decision)
+            .Then(_ => new ActivitySent(SentProgramme.AfterEnding(sender, activity.Sent)));
+    }
 
     /// <summary>Repeats a cancellation or a postponement. The other organisers were notified the first time.</summary>
     private static Decision<ActivityEvent> RepeatCancelOrPostpone(

@@ -14,6 +14,6 @@ internal static class ExternalItemRefusals
         new(
             RefusalKind.Conflict,
             "programme.id_taken",
-            "This `externalId` belongs to another item than `adopt` names. Omit `adopt`, or use a new `externalId`."
+            "This `externalId` belongs to another item than `adopt` names, or that item has another one. The list has the ids that are in use."
         );
 }

@@ -23,6 +23,16 @@ internal sealed class ExternalItems(IReadModel readModel) : ISingleton
         return found.FirstOrDefault();
     }
 
+    public async Task<bool> HasExternalId(OrganisationId owner, string id, CancellationToken cancellation)
+    {
+        var found = await readModel.Query(
+            $"SELECT id FROM external_item WHERE id = {id} AND owner = {owner.Value}",
+            row => row.Text("id"),
+            cancellation
+        );
+        return !found.IsEmpty;
+    }
+
     public Task<ImmutableArray<ExternalItem>> List(
         OrganisationId owner,
         ExternalItemQuery query,
@@ -86,7 +96,7 @@ internal sealed class ExternalItems(IReadModel readModel) : ISingleton
 
 internal static class ExternalItemDecisions
 {
-    /// <summary>Stores a program's new id for the item, instead of any earlier one.</summary>
+    /// <summary>Stores a program's new id for the item.</summary>
     public static Decision<TEvent> WithExternalId<TEvent>(
         this Decision<TEvent> decision,
         Reconciliation reconciliation,
@@ -102,7 +112,6 @@ internal static class ExternalItemDecisions
             $"""
             INSERT INTO external_item (id, owner, kind, external_id)
             VALUES ({id}, {reconciliation.Owner.Value}, {ExternalItems.KindOf(id)}, {externalId})
-            ON CONFLICT (id) DO UPDATE SET external_id = excluded.external_id
             """
         );
         return decision with { ExtraStatements = [.. decision.ExtraStatements ?? [], statement] };

@@ -63,7 +63,9 @@ internal sealed class ExternalProgrammeGrain(ExternalItems items, TimeProvider c
         var knownId = await items.Find(Owner, key, cancellation);
         if (key.AdoptedId is { } adopted && adopted != knownId)
         {
-            var refusal = knownId is null ? await checkExists(adopted) : ExternalItemRefusals.Taken;
+            // The next request with the item's earlier id would double it.
+            var isTaken = knownId is not null || await items.HasExternalId(Owner, adopted, cancellation);
+            var refusal = isTaken ? ExternalItemRefusals.Taken : await checkExists(adopted);
             if (refusal is not null)
             {
                 return refusal;

@@ -28,6 +28,13 @@ internal sealed record SentProgramme(ProgrammeSender Sender)
     public static SentProgramme Of(ProgrammeSender sender, ImmutableArray<SentProgramme> all) =>
         all.FirstOrDefault(it => it.Sender == sender) ?? new(sender);
 
+    /// <summary>What a sender has said after it has ended an item, for a restore that has lost this.</summary>
+    public static SentProgramme AfterEnding(ProgrammeSender sender, ImmutableArray<SentProgramme> all) =>
+        Of(sender, all) with
+        {
+            State = WantedState.Ended,
+        };
+
     /// <summary>Puts this in the place of what the same sender said before.</summary>
     public ImmutableArray<SentProgramme> ReplaceIn(ImmutableArray<SentProgramme> all) =>
         all.RemoveAll(it => it.Sender == Sender).Add(this);

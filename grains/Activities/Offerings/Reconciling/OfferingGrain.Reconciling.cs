@@ -87,6 +87,7 @@ internal sealed partial class OfferingGrain
         }
 
         var plan = ReconciliationPlan.Of(reconciliation, comparison.Value, changedBySender);
+        plan = reconciler.ReportWithheldAddress(plan, stored);
         if (reconciler.Publishes(plan) && await CheckOwnerIsActiveCentre(Committed.Owner, cancellation) is { } closed)
         {
             return closed;

@@ -94,6 +94,19 @@ internal sealed class OfferingReconciler(
         return new ProgrammeComparison(state is null ? [.. differences] : [.. differences, state], hasSignUps);
     }
 
+    /// <summary>Tells a program, once for each change of its place, that its address is not published.</summary>
+    public ReconciliationPlan ReportWithheldAddress(ReconciliationPlan plan, OfferingFacts stored)
+    {
+        var hasNewAddress = wanted.Place?.Address is { Length: > 0 } && plan.Settled.Contains(ProgrammeField.Place);
+        var isWithheld = hasNewAddress && WantedOfferingFields.WithholdsAddress(stored.Place, wanted);
+        return isWithheld && reconciliation.Sender == ProgrammeSender.Program
+            ? plan with
+            {
+                Waiting = plan.Waiting.Add(ProgrammeField.Place),
+            }
+            : plan;
+    }
+
     /// <summary>The facts with the wanted values of some fields.</summary>
     public OfferingFacts Apply(OfferingFacts stored, ImmutableArray<ProgrammeField> fields)
     {
@@ -166,6 +179,13 @@ internal sealed class OfferingReconciler(
         if (TargetState is not { } target)
         {
             return null;
+        }
+
+        // A program that has adopted a draft of staff is told that it waits for them.
+        var isDraftOfStaff = offering.State == OfferingState.Draft && _sent.State != WantedState.Draft;
+        if (isDraftOfStaff && target == OfferingState.Published && reconciliation.Sender == ProgrammeSender.Program)
+        {
+            return new(ProgrammeField.State, IsNew: isChanged, CanChange: false);
         }
 
         var isSendersOwn = offering.State switch

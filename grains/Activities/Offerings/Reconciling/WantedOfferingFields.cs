@@ -83,6 +83,10 @@ internal static class WantedOfferingFields
         ),
     ];
 
+    /// <summary>True if people get the stored address on contact, and the sender has not asked to change that.</summary>
+    public static bool WithholdsAddress(OfferingPlace stored, WantedOffering wanted) =>
+        stored is { Town: not null, Address: null } && !wanted.RevealsAddress;
+
     /// <summary>The first text gets the language, unless the offering has a text in it.</summary>
     private static OfferingFacts WithLanguage(OfferingFacts facts, WantedOffering wanted) =>
         WithMainText(facts, wanted, it => it with { Language = wanted.Language! });
@@ -130,12 +134,17 @@ internal static class WantedOfferingFields
     {
         var stored = facts.Place;
         var (town, venue, address, location) = wanted.Place!;
-        var withholds = stored is { Town: not null, Address: null } && !wanted.RevealsAddress;
+        if (wanted.Place.KeepsOmitted && town == stored.Town)
+        {
+            venue ??= stored.Venue;
+            address ??= stored.Address;
+        }
+
         var place = stored with
         {
             Town = NullIfEmpty(town),
             Venue = NullIfEmpty(venue),
-            Address = withholds ? null : NullIfEmpty(address),
+            Address = WithholdsAddress(stored, wanted) ? null : NullIfEmpty(address),
         };
 
         // Naming the house of an address that stays moves nobody.

@@ -43,14 +43,14 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
             return WeeklyRefusals.NoDate;
         }
 
-        var week = Complete(stored) with { Exceptions = wanted.Dates ?? [] };
+        var week = FillOmittedPeriod(stored) with { Exceptions = wanted.Dates ?? [] };
         return week.Check();
     }
 
     /// <summary>The times of a new offering.</summary>
     public WeeklyTimes ToFirstTimes(WeeklyTimes empty)
     {
-        var week = Complete(empty);
+        var week = FillOmittedPeriod(empty);
         if (wanted.TimesFrom is not { } first || first <= Today || week.From >= first)
         {
             return week;
@@ -63,7 +63,7 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
     /// <param name="isDraft">True if it has had no dates, so that there is no past to keep.</param>
     public WeeklyTimes ApplyTimes(WeeklyTimes stored, bool isDraft)
     {
-        var week = Complete(stored);
+        var week = FillOmittedPeriod(stored);
         var first = FirstDayOfChange(stored, week);
         if (wanted.Times is null || WeeklyChanges.HaveSameDates(stored, week, first))
         {
@@ -88,7 +88,8 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
         var listed = ComingDates.Select(KeyOf).ToHashSet();
         var kept = stored.Exceptions.RemoveAll(it => IsComing(it) && IsOwn(it) && !listed.Contains(KeyOf(it)));
         var added = ComingDates.Where(date =>
-            !sent.Dates.Contains(KeyOf(date)) && !kept.Any(it => KeyOf(it) == KeyOf(date) || Prevails(it, date))
+            !sent.Dates.Contains(KeyOf(date))
+            && !kept.Any(it => KeyOf(it) == KeyOf(date) || IsBlockingCancellation(it, date))
         );
         return added.Aggregate(stored with { Exceptions = kept }, (week, date) => week.With(date));
     }
@@ -110,7 +111,7 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
     }
 
     /// <summary>The wanted times with the stored period and rhythm, as far as the sender says nothing about them.</summary>
-    private WeeklyTimes Complete(WeeklyTimes stored)
+    private WeeklyTimes FillOmittedPeriod(WeeklyTimes stored)
     {
         var hasSeasonEnded = stored.Until < Today || stored.Until < wanted.TimesFrom;
         var period = wanted.Period ?? new(stored.From, hasSeasonEnded ? null : stored.Until);
@@ -132,7 +133,7 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
     }
 
     /// <summary>True if a stored exception is a cancellation by staff that a sender's date would undo or own.</summary>
-    private bool Prevails(WeeklyException stored, WeeklyException date)
+    private bool IsBlockingCancellation(WeeklyException stored, WeeklyException date)
     {
         var isCancellation = stored.IsClosing || stored.Cancelled is not null;
         if (!isCancellation || IsOwn(stored) || stored.Date > date.Last || date.Date > stored.Last)

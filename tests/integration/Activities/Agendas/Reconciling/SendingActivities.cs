@@ -135,6 +135,20 @@ public sealed class SendingActivities(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task removing_the_link_to_a_sign_up_opens_one_here_only_with_a_capacity()
+    {
+        var elsewhere = Merge("""{ "capacity": null, "signUpUrl": "https://booking.example/17" }""");
+        var created = await _program.Put($"{ListPath}/2", elsewhere).IsStatus(201);
+        var path = created.Header("Location")!;
+
+        await _program.Put($"{ListPath}/2", Merge("""{ "capacity": null, "signUpUrl": "" }""")).IsStatus(200);
+        Assert.Equal("confirmed", (await Staff.Get(path)).Text("state"));
+
+        await _program.Put($"{ListPath}/2", Merge("""{ "signUpUrl": "" }""")).IsStatus(200);
+        Assert.Equal("open", (await Staff.Get(path)).Text("state"));
+    }
+
+    [Fact]
     public async Task a_draft_is_published_when_the_program_says_so_and_never_withdrawn()
     {
         var created = await _program.Put($"{ListPath}/2", Merge("""{ "publish": false }""")).IsStatus(201);

@@ -63,7 +63,8 @@ public sealed class SendingOfferings(RunningGateway gateway) : IAsyncLifetime
     {
         await Staff.Patch(_path, new { address = "" }, IfMatch.Any).IsStatus(200);
 
-        await Send("""{ "address": "Torget 2", "venue": "Loftet" }""").IsStatus(200);
+        var sent = await Send("""{ "address": "Torget 2", "venue": "Loftet" }""").IsStatus(200);
+        Assert.Equal("""["place"]""", sent.Json.GetProperty("waiting").GetRawText());
         Assert.Equal(("Loftet", null), ((await Read()).Text("venue"), (string?)(await Read()).Text("address")));
 
         await Send("""{ "address": "Torget 2", "revealAddress": true }""").IsStatus(200);
@@ -154,14 +155,42 @@ public sealed class SendingOfferings(RunningGateway gateway) : IAsyncLifetime
             .Range(2, 28)
             .Select(ProgrammeRecords.Today.AddDays)
             .First(it => it.DayOfWeek == DayOfWeek.Tuesday && PublicHolidays.On(it) is null);
-        await Staff.Put($"{_path}/dates/{tuesday:O}", new { reason = "Sykdom" }).IsStatus(200);
-        var body = Merge($$"""{ "adopt": "{{_path.Split('/')[^1]}}", "exceptions": [] }""");
+        await _program.Delete(ExternalPath).IsStatus(204);
+        var id = await CreateAsStaff(publish: true);
+        await Staff.Put($"/v1/offerings/{id}/dates/{tuesday:O}", new { reason = "Sykdom" }).IsStatus(200);
+        var body = Merge($$"""{ "adopt": "{{id}}", "exceptions": [] }""");
 
         await _program.Put($"/v1/external-offerings/{_centre}/17", body).IsStatus(200);
+        await _program.Put($"/v1/external-offerings/{_centre}/18", body).IsProblem(409, "programme.id_taken");
 
         var listed = Assert.Single((await _program.Get($"/v1/external-offerings/{_centre}")).Items);
         Assert.Equal("17", listed.GetProperty("externalId").GetString());
         Assert.Empty(await new ProgrammeRecords(gateway, _centre).ReadAgenda(tuesday, tuesday));
+    }
+
+    [Fact]
+    public async Task an_adopted_draft_waits_for_staff_to_publish_it()
+    {
+        var id = await CreateAsStaff(publish: false);
+        var body = Merge($$"""{ "adopt": "{{id}}" }""");
+
+        var sent = await _program.Put($"/v1/external-offerings/{_centre}/17", body).IsStatus(200);
+
+        Assert.Equal("""["state"]""", sent.Json.GetProperty("waiting").GetRawText());
+        await gateway.Public.Get($"/v1/offerings/{id}").IsStatus(404);
+    }
+
+    [Fact]
+    public async Task an_omitted_venue_or_address_stays_until_the_town_changes()
+    {
+        await Send("""{ "venue": "Salen", "address": null }""").IsStatus(200);
+        Assert.Equal("Storgata 1", (await Read()).Text("address"));
+
+        await Send("""{ "address": "Torget 2" }""").IsStatus(200);
+        Assert.Equal("Salen", (await Read()).Text("venue"));
+
+        await Send("""{ "town": "Elverum" }""").IsStatus(200);
+        Assert.Null((await Read()).Text("venue"));
     }
 
     [Fact]
@@ -238,6 +267,14 @@ public sealed class SendingOfferings(RunningGateway gateway) : IAsyncLifetime
         await Send(change).IsStatus(status);
 
         Assert.Equal(before, (await Read()).Tag);
+    }
+
+    private async Task<string> CreateAsStaff(bool publish)
+    {
+        var body = Merge($$"""{ "owner": "{{_centre}}", "kind": "open-group", "access": "walk-in" }""");
+        body["publish"] = publish;
+        var created = await Staff.Post("/v1/offerings", body).IsStatus(201);
+        return created.Text("id");
     }
 
     private Task<Reply> Send(string changes = "{}") => _program.Put(ExternalPath, Merge(changes));
