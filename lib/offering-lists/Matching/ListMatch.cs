@@ -22,11 +22,21 @@ internal sealed record ListMatch(ImmutableArray<ImportedRow> Rows)
     /// <summary>The same for activities.</summary>
     public ImmutableArray<ActivityView> ActivityChoices { get; init; } = [];
 
-    /// <summary>True if another row of its name has a question, so that its own rows may lack a time.</summary>
+    /// <summary>True if another row of its name waits for staff, so that its own rows may lack a time.</summary>
     public bool MayBeIncomplete { get; init; }
 
     /// <summary>True for a new row with the name of a group that staff have ended. The list may be outdated.</summary>
     public bool RevivesEndedGroup { get; init; }
+
+    /// <summary>
+    /// True for a new row beside a group of its name that other rows are about. That group may be for members, or
+    /// withhold its address, and a new one would do neither.
+    /// </summary>
+    public bool IsSecondOfItsName { get; init; }
+
+    /// <summary>True if its rows differ in their price or place, of which an item has one.</summary>
+    public bool HasDisagreeingRows =>
+        Rows.DistinctBy(it => (it.Facts?.Price, Names.Normalise(it.Fields.Place + it.Address))).Count() > 1;
 
     public ImportedRow FirstRow => Rows[0];
 

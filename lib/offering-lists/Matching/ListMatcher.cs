@@ -44,13 +44,13 @@ internal sealed class ListMatcher(
     {
         ImportedRow[] clear = [.. rows.Where(it => it.Question is null)];
         ListMatch[] single = [.. rows.Select(row => MatchRow(row, clear))];
-        var hasQuestion = single.Any(it => it.Question is not null);
+        var isAnyInDoubt = single.Any(it => it.Question is not null || it.IsSecondOfItsName);
         return from match in single
             group match by TargetOf(match) into same
             select same.First() with
             {
                 Rows = [.. same.Select(it => it.FirstRow)],
-                MayBeIncomplete = hasQuestion,
+                MayBeIncomplete = isAnyInDoubt,
             };
     }
 
@@ -118,7 +118,7 @@ internal sealed class ListMatcher(
         var choice = findChoice(row);
         if (free.IsEmpty || choice == SomethingNew)
         {
-            return new([row]);
+            return new([row]) { IsSecondOfItsName = choice != SomethingNew };
         }
 
         return free.FirstOrDefault(it => it.Id.Value == choice) is { } chosen

@@ -60,13 +60,32 @@ internal static class WantedGroups
         );
         return WithNewTimes(match, timesFrom) with
         {
-            Place = place is null ? null : ToWantedPlace(place.Place),
+            Place = place is null ? null : ToWantedPlace(WithoutWithheldStreet(place.Place, stored.Place)),
             Price = price is null ? null : price.Price ?? "",
             Access = access?.Access,
             ForWhom = audience?.ForWhom,
             Description = description?.Texts[0].Body,
         };
     }
+
+    /// <summary>
+    /// The day from which new times apply unless staff choose one. Correcting a change that is planned must not bring it
+    /// forward.
+    /// </summary>
+    public static DateOnly SuggestFirstDay(IEnumerable<ListMatch> matches, DateOnly today)
+    {
+        var planned = matches
+            .Where(it => it.Group is not null && ForExisting(it, today).Times is not null)
+            .Select(it => WeeklySlots.Latest(it.Group!.Facts.Times).From)
+            .Where(it => it > today);
+        return planned.Min() ?? today;
+    }
+
+    /// <summary>True if the group has a last day, and its rows have none. A later first day then continues it.</summary>
+    public static bool RunsOut(ListMatch match) =>
+        match is { Group: { } group, FirstRow: { Date: null, HasTimes: true } }
+        && match.Times.Until is null
+        && WeeklySlots.LastDayOf(group.Facts.Times) is not null;
 
     /// <summary>Wants nothing if the group has the rows' times, or will get them.</summary>
     private static WantedOffering WithNewTimes(ListMatch match, DateOnly timesFrom)
@@ -96,6 +115,14 @@ internal static class WantedGroups
             Period = keepsPeriod ? null : new(listed.From ?? match.Group.Facts.Times.From, lastDay),
             TimesFrom = firstDay,
         };
+    }
+
+    /// <summary>A withheld address must not become public as the name of the venue.</summary>
+    private static OfferingPlace WithoutWithheldStreet(OfferingPlace listed, OfferingPlace stored)
+    {
+        var withholdsAddress = stored is { Town: not null, Address: null };
+        var mayNameStreet = listed.Venue is { } venue && RowPlaceResolver.MayBeStreetAddress(venue);
+        return withholdsAddress && mayNameStreet ? listed with { Venue = null } : listed;
     }
 
     private static WantedPlace ToWantedPlace(OfferingPlace place) =>

@@ -66,6 +66,9 @@ internal sealed partial class RowPlaceResolver(
             ? towns.GetValueOrDefault(BareTownName(home))?.NearestNamesake ?? home
             : CentreTown;
 
+    /// <summary>True for a word with a house number, such as "Bakken 5". It may also be a room.</summary>
+    public static bool MayBeStreetAddress(string text) => StreetAddressPattern().IsMatch(text);
+
     /// <summary>The name of the centre's town, which also has to be looked up.</summary>
     public static IEnumerable<string> TownNamesToLookUp(CentreProfile? centre) =>
         FindCentreTown(centre) is { } home ? [BareTownName(home)] : [];
@@ -134,7 +137,8 @@ internal sealed partial class RowPlaceResolver(
             : place;
         if (isElsewhere)
         {
-            return new(CreatePlace(there, venue, address, Location.Elsewhere));
+            var isOnlyAddress = Names.AreSame(venue, SplitIntoParts(address)[0]) && MayBeStreetAddress(address);
+            return new(CreatePlace(there, isOnlyAddress ? null : venue, address, Location.Elsewhere));
         }
 
         var isInHouse = isHome && (address.Length > 0 ? IsCentreAddress(address) : IsOnCentrePremises(venue ?? ""));

@@ -56,6 +56,18 @@ public class MatchingRowsWithGroups
         Assert.Equal(new TimeOfDay(new(9, 30), new(11, 0)), time.TimeOfDay);
     }
 
+    [Theory]
+    [InlineData("Bakken 5", null), InlineData("Salen", "Salen")]
+    public void a_group_that_withholds_its_address_gets_no_street_as_its_venue(string place, string? venue)
+    {
+        var open = GroupsOf("Sorg;mandag 10-12")[0];
+        var withheld = open with { Facts = open.Facts with { Place = open.Facts.Place with { Address = null } } };
+
+        var (matches, _) = Match([withheld], $"Sorg;mandag 10-12;{place}");
+
+        Assert.Equal(venue, WantedGroups.ForExisting(matches[0], Previews.Today).Place!.Venue);
+    }
+
     [Fact]
     public void the_other_of_every_second_week_is_a_change()
     {

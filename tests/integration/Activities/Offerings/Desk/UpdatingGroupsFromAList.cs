@@ -53,6 +53,50 @@ public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLife
     }
 
     [Fact]
+    public async Task correcting_next_terms_list_keeps_this_terms_times()
+    {
+        await _desk.Paste($"{Headings}Tur;torsdag 10-12");
+        await _desk.Save(("gjelder-fra", Day(7)));
+
+        await _desk.PasteAndSave($"{Headings}Tur;torsdag 12-14");
+
+        Assert.Equal(["1 11 Tur", "2 15 Middag", "9 15 Middag", "10 12 Tur"], await _desk.Agenda(weeks: 2));
+    }
+
+    [Fact]
+    public async Task an_unchanged_group_with_a_last_day_continues_from_a_later_day()
+    {
+        await _desk.PasteAndSave($"{Headings}Tur;tirsdag 11-13 til {Day(1)}");
+
+        await _desk.Paste($"{Headings}Tur;tirsdag 11-13");
+        _desk.Editor.Shows("Noen grupper har en siste dag.");
+        await _desk.Editor.Press("Les på nytt", ("gjelder-fra", Day(14)));
+        await _desk.Save();
+
+        var walks = (await _desk.Agenda(weeks: 3)).Where(it => it.EndsWith("Tur", StringComparison.Ordinal));
+        Assert.Equal(["1 11 Tur", "15 11 Tur"], walks);
+    }
+
+    [Theory]
+    [InlineData("Tur;tirsdag 11-13\nTur;torsdag 11-13;Hemmeligveien 7"), InlineData("Tur;tirsdag 11-13\nTur;;;50")]
+    public async Task a_second_group_with_a_stored_name_starts_unticked(string rows)
+    {
+        await _desk.Paste(Headings + rows);
+
+        Assert.False(Assert.Single(_desk.Ticks("Dette blir en til")).IsChecked);
+    }
+
+    [Fact]
+    public async Task the_price_of_one_weekday_starts_unticked()
+    {
+        await _desk.PasteAndSave($"{Headings}Tur;tirsdag og torsdag 11-13");
+
+        await _desk.Paste($"{Headings}Tur;tirsdag 11-13\nTur;torsdag 11-13;;50");
+
+        Assert.False(Assert.Single(_desk.Ticks("50 kr")).IsChecked);
+    }
+
+    [Fact]
     public async Task a_missing_group_stays_until_staff_end_it()
     {
         await _desk.PasteAndSave($"{Headings}Tur;tirsdag 11-13");

@@ -89,13 +89,25 @@ internal static class ImportWords
             "Nokon er påmelde. Dei får ikkje beskjed om dette.",
             "People have signed up. They will not be notified of this."];
         public string NamesakeHasQuestion => words[
-            "En annen rad med samme navn trenger svar først.",
-            "Ei anna rad med same namn treng svar først.",
-            "Another row with this name needs your attention first."];
+            "Se først på den andre raden med samme navn.",
+            "Sjå først på den andre rada med same namn.",
+            "Check the other row with this name first."];
         public string NamesakeWasEnded => words[
             "Dere har avsluttet et tilbud med dette navnet.",
             "De har avslutta eit tilbod med dette namnet.",
             "You have ended an offering with this name."];
+        public string BecomesSecondGroup => words[
+            "Dere har en gruppe med dette navnet. Dette blir en til, som alle kan se, med stedet som står her.",
+            "De har ei gruppe med dette namnet. Dette blir ei til, som alle kan sjå, med staden som står her.",
+            "You already have a group with this name. This adds a second one, visible to everyone, at the location shown here."];
+        public string RowsDisagree => words[
+            "Radene har ulik pris eller ulikt sted. Endringen gjelder alle dagene.",
+            "Radene har ulik pris eller ulik stad. Endringa gjeld alle dagane.",
+            "The rows have different prices or locations. This change applies to every day."];
+        public string SomeGroupsRunOut => words[
+            "Noen grupper har en siste dag. Velg en dato etter den og trykk på «Les på nytt» hvis de skal fortsette.",
+            "Nokre grupper har ein siste dag. Vel ein dato etter han og trykk på «Les på nytt» om dei skal halde fram.",
+            "Some groups have an end date. To continue them, choose a later date and press ‘Update preview’."];
         public string StaysDraft => words["Dette er fortsatt et utkast.", "Dette er framleis eit utkast.", "This is still a draft."];
         public string StaysPaused => words["Dette har fortsatt pause.", "Dette har framleis pause.", "This is still paused."];
         public string StaysCalledOff => words[

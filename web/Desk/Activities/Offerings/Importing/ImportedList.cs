@@ -47,6 +47,12 @@ public sealed record ImportedList(string SourceText)
     /// <summary>How people come to new groups whose rows do not say it.</summary>
     public OfferingAccess Access { get; init; }
 
+    /// <summary>The day that the preview suggests for new times.</summary>
+    public DateOnly SuggestedTimesFrom { get; init; }
+
+    /// <summary>True if a listed group has a last day that the list does not name.</summary>
+    public bool HasGroupsThatRunOut { get; init; }
+
     public ProgrammePreview Preview => new([.. Lines.Select(it => it.Preview)]);
 
     public IEnumerable<ListLine> TickedLines => Lines.Where(it => it.Preview is { HasCheckbox: true, IsTicked: true });

@@ -90,7 +90,7 @@ internal sealed class ListLines(DeskRequest request, string listDigest, DateOnly
         PreviewRow preview = new(PreviewSection.New, IdOf(match), row.Fields.Title)
         {
             Summary = _summaries.DescribeNew(match, isPlaceKnown: unknownPlace is null),
-            IsTicked = !row.IsCalledOff && !match.RevivesEndedGroup,
+            IsTicked = !row.IsCalledOff && !match.RevivesEndedGroup && !match.IsSecondOfItsName,
             Remarks = [.. _summaries.DescribeDetails(row), .. _summaries.DescribeState(match), .. RemarksOn(match)],
             UnknownPlace = unknownPlace,
         };
@@ -169,6 +169,7 @@ internal sealed class ListLines(DeskRequest request, string listDigest, DateOnly
         ImmutableArray<ProgrammeField> fields = [.. differences.Select(it => it.Field)];
         var needsThought = NeedsThought(match, differences[0]);
         var movesPeople = fields.Any(it => it is ProgrammeField.Times or ProgrammeField.Place or ProgrammeField.Format);
+        var changesPriceOrPlace = fields.Any(it => it is ProgrammeField.Price or ProgrammeField.Place);
         var signUps = match.Activity?.Pools.Sum(it => it.Taken + it.Offered + it.Waiting) ?? 0;
         string?[] reasons =
         [
@@ -176,6 +177,7 @@ internal sealed class ListLines(DeskRequest request, string listDigest, DateOnly
             fields.Contains(ProgrammeField.Place) && WithholdsAddress(match) ? Words.AddressStaysWithheld : null,
             hasSignUps && match.Group is not null ? Words.DatesWithSignUpStay : null,
             hasSignUps && match.Activity is not null && !movesPeople ? Words.PeopleHaveSignedUp : null,
+            changesPriceOrPlace && match.HasDisagreeingRows ? Words.RowsDisagree : null,
             match.MayBeIncomplete ? Words.NamesakeHasQuestion : null,
         ];
         var id = $"{entry.Id}-{string.Join('-', fields)}";
@@ -197,7 +199,8 @@ internal sealed class ListLines(DeskRequest request, string listDigest, DateOnly
             _ when !difference.IsNew => true,
             ProgrammeField.ForWhom or ProgrammeField.Access => true,
             ProgrammeField.Description => ListSummaries.StoredDescriptionOf(match).Length > 0,
-            ProgrammeField.Place => WithholdsAddress(match),
+            ProgrammeField.Place => WithholdsAddress(match) || match.HasDisagreeingRows,
+            ProgrammeField.Price => match.HasDisagreeingRows,
             _ => false,
         };
 

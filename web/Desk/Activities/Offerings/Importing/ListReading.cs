@@ -115,7 +115,9 @@ internal sealed class ListReading(IGrainFactory grains, DeskRequest request)
             isSameText ? request.ReadLineOrNull(ImportedList.InputName(ImportedList.ChoiceField, row.Number)) : null
         );
         var matches = matcher.Match(rows);
-        ListLines lines = new(request, list.SourceTextDigest, TimesFrom ?? Today, knownPlaces);
+        var suggestedDay = WantedGroups.SuggestFirstDay(matches, Today);
+        var chosenDay = request.HasField(ImportedList.TimesFromField) ? TimesFrom : null;
+        ListLines lines = new(request, list.SourceTextDigest, chosenDay ?? suggestedDay, knownPlaces);
         ImmutableArray<ListLine> all =
         [
             .. await lines.Describe(matches, grains.OfferingImport(request.Organisation), cancellation),
@@ -125,7 +127,13 @@ internal sealed class ListReading(IGrainFactory grains, DeskRequest request)
                 .OrderBy(it => it.Preview.Title, NorwegianOrder.NameComparer),
         ];
         var ticked = (list with { Lines = all }).Preview.WithSubmittedTicks(request).Rows;
-        return list with { Rows = rows, Lines = [.. all.Zip(ticked, (line, row) => line with { Preview = row })] };
+        return list with
+        {
+            Rows = rows,
+            Lines = [.. all.Zip(ticked, (line, row) => line with { Preview = row })],
+            SuggestedTimesFrom = suggestedDay,
+            HasGroupsThatRunOut = matches.Any(WantedGroups.RunsOut),
+        };
     }
 
     private async Task<RowPlaceResolver> CreatePlaceResolver(

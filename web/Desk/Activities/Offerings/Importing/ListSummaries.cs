@@ -86,6 +86,7 @@ internal sealed class ListSummaries(DeskContext at)
         var state = match switch
         {
             { Group.State: OfferingState.Draft } or { Activity.State: ActivityState.Proposed } => Words.StaysDraft,
+            { IsSecondOfItsName: true } => Words.BecomesSecondGroup,
             { RevivesEndedGroup: true } => Words.NamesakeWasEnded,
             { Group.State: OfferingState.Paused } => Words.StaysPaused,
             { Activity.State: ActivityState.Cancelled or ActivityState.Postponed } => Words.StaysCalledOff,
@@ -109,12 +110,20 @@ internal sealed class ListSummaries(DeskContext at)
         return Join(Words.DescribeWeeklyTimes(times, at.Site.Words), period);
     }
 
+    /// <summary>With the present times too, if others are planned: a change can replace both.</summary>
+    private string DescribeComingTimes(WeeklyTimes times)
+    {
+        var latest = WeeklySlots.Latest(times);
+        var hasPlannedChange = times.NotEndedOn(at.Site.Today).Length > latest.Times.Length;
+        return hasPlannedChange ? Words.DescribeTimes(times, at.Site) : DescribeTimes(latest);
+    }
+
     private PreviewChange DescribeGroupChange(ListMatch match, WantedOffering wanted, ProgrammeField field)
     {
         var stored = match.Group!.Facts;
         return field switch
         {
-            ProgrammeField.Times => new(DescribeTimes(WeeklySlots.Latest(stored.Times)), DescribeTimes(match.Times)),
+            ProgrammeField.Times => new(DescribeComingTimes(stored.Times), DescribeTimes(match.Times)),
             ProgrammeField.Place => new(DescribePlace(stored.Place), DescribeListedPlace(match)),
             ProgrammeField.Price => new(stored.Price ?? Words.Free, wanted.Price is "" ? Words.Free : wanted.Price!),
             ProgrammeField.Access => new(Words.LabelOf(stored.Access), Words.LabelOf(wanted.Access!.Value)),
