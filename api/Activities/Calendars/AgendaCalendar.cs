@@ -120,7 +120,7 @@ internal static class AgendaCalendar
         string?[] lines =
         [
             at.JoinNames(occurrence.Centres.Union(occurrence.Members())),
-            day.ChangeReason,
+            day.Remark,
             day.HowToJoin,
             at.Words.DescribeAudience(occurrence.ForWhom()),
             at.Words.DescribePrice(occurrence.Price()),

@@ -23,11 +23,12 @@ internal sealed class OfferingEdits : IEditedTexts<Offering, OfferingEvent>
     )
     {
         var facts = OfferingTexts.WithTexts(state.Facts!, texts.GetValueOrDefault);
-        var rest = facts.WithoutExpiredDates(today) with { Texts = [], Times = WeeklyTimes.None };
+        var rest = facts with { Texts = [], Times = WeeklyTimes.None, Notes = [] };
         return
         [
             .. FieldText.ExtractFieldTexts(facts.Texts),
             .. FieldText.ExtractFieldTexts(facts.Times.WithoutExpiredExceptions(today)),
+            .. facts.WithoutExpiredDates(today).Notes.Select(it => new FieldText(FieldOf(it), it.Text ?? "")),
             .. FieldText.ExtractFieldTexts(erasable, rest),
         ];
     }
@@ -44,6 +45,7 @@ internal sealed class OfferingEdits : IEditedTexts<Offering, OfferingEvent>
         {
             Texts = FieldText.WithFieldEmptied(field, facts.Texts),
             Times = FieldText.WithFieldEmptied(field, facts.Times),
+            Notes = facts.Notes.RemoveAll(it => FieldOf(it) == field),
             Price = field == OfferingFactsFields.Price.Path ? OfferingTexts.UnknownPrice : facts.Price,
         };
         return (
@@ -51,4 +53,6 @@ internal sealed class OfferingEdits : IEditedTexts<Offering, OfferingEvent>
             OfferingTexts.ToStoredTexts(left)
         );
     }
+
+    private static string FieldOf(DateNote note) => $"{FieldText.Note},{note.Day:O}";
 }

@@ -33,6 +33,7 @@ internal static class RestoreWording
             [FieldText.Title, var language] => say["tittel", "title"] + LanguageSuffix("nb", language),
             [FieldText.Body, var language] => say["tekst", "text"] + LanguageSuffix("nb", language),
             [FieldText.Reason, var date] => $"{say["grunn", "reason"]} ({date})",
+            [FieldText.Note, var date] => $"{say["beskjed", "note"]} ({date})",
             [FieldText.Erased] => say["det dere rettet", "det de retta", "corrected text"],
             [FieldText.Title] => say["tittel", "title"],
             [FieldText.Reason] => say["grunn", "reason"],

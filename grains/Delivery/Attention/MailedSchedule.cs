@@ -34,7 +34,7 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
     /// <summary>0 if the next day is today, and 1 if it is tomorrow.</summary>
     public int DaysUntilNext => NextOrLastOccurrence.Day.DayNumber - Oslo.DayOf(Now).DayNumber;
 
-    /// <summary>The end of the next day, the days after it, those that were dropped, and those in doubt.</summary>
+    /// <summary>The end of the next day, the days after it, those that were dropped or are in doubt, and notes.</summary>
     public IEnumerable<string> ScheduleDetailLines(PhraseSelector say)
     {
         yield return $"{say["Slutt", "Slutt", "Ends"]}: {MailDates.FormatTime(NextOrLastOccurrence.Ends, say)}";
@@ -53,6 +53,12 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
         {
             var ring = say["Ring før du kommer", "Ring før du kjem", "Call before you come on"];
             yield return $"{ring} {MailDates.FormatDay(occurrence.Starts, say)}. {DescribeCause(occurrence.Cause, say)} {occurrence.Reason}".TrimEnd();
+        }
+
+        foreach (var occurrence in Occurrences.Where(it => it.Ends > Now && it.Note is not null))
+        {
+            var label = say["Beskjed for", "Beskjed for", "Note for"];
+            yield return $"{label} {MailDates.FormatDay(occurrence.Starts, say)}: {occurrence.Note}";
         }
     }
 

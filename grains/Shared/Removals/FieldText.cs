@@ -15,6 +15,7 @@ internal sealed partial record FieldText(string FieldKey, string Text)
     public const string Title = "title";
     public const string Body = "body";
     public const string Reason = "reason";
+    public const string Note = "note";
 
     /// <summary>Stands for all that staff erased on request, which is not logged by field.</summary>
     public const string Erased = "erased";

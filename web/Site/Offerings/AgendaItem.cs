@@ -33,7 +33,7 @@ public sealed record AgendaItem(string Title, string PracticalDetails, string Pa
         string?[] text =
         [
             entry.LocationAndLastDay,
-            entry.ChangeReason?.TrimEnd('.'),
+            entry.Remark?.TrimEnd('.'),
             .. occurrence.IsCancelled ? [] : toJoin,
         ];
         return new(NorwegianDates.Capitalise(title), string.Join(". ", text.OfType<string>()), entry.PagePath);

@@ -23,7 +23,7 @@ public sealed record DayEntry(string PagePath, string Title, string TitleLanguag
     public string? LocationAndLastDay => JoinNonEmpty(LocationText, LastDayText);
 
     /// <summary>Why it is cancelled, in doubt or at another time, and its note.</summary>
-    public string? ChangeReason { get; init; }
+    public string? Remark { get; init; }
 
     /// <summary>How to take part, e.g. "Bare kom".</summary>
     public string? HowToJoin { get; init; }
@@ -32,7 +32,7 @@ public sealed record DayEntry(string PagePath, string Title, string TitleLanguag
     /// <param name="here">The centre that the page is about; null for other pages.</param>
     public static DayEntry Of(Occurrence occurrence, SiteContext at, OrganisationId? here = null)
     {
-        var note = at.Words.DescribeCause(occurrence);
+        var note = at.Words.DescribeChangesAndNote(occurrence);
         var say = at.Words.DescribeHowToJoin(occurrence);
         if (occurrence.Activity is not { } activity)
         {
@@ -45,7 +45,7 @@ public sealed record DayEntry(string PagePath, string Title, string TitleLanguag
             return new(at.OfferingPathOf(offering), text.Title, text.Language)
             {
                 LocationText = place,
-                ChangeReason = note,
+                Remark = note,
                 HowToJoin = say,
             };
         }
@@ -68,7 +68,7 @@ public sealed record DayEntry(string PagePath, string Title, string TitleLanguag
             ApproximatePeriod = occurrence.Precision == TimePrecision.Exact ? null : activity.Period ?? "",
             LocationText = where,
             LastDayText = lastDay,
-            ChangeReason = note,
+            Remark = note,
             HowToJoin = say,
         };
     }

@@ -73,7 +73,7 @@ internal static class OccurrenceWords
         };
 
         /// <summary>All that differs on a date: why it is cancelled or in doubt, and its note. Null if nothing does.</summary>
-        public string? DescribeCause(Occurrence occurrence) => (words.DescribeCauseAndReason(occurrence), occurrence.Note) switch
+        public string? DescribeChangesAndNote(Occurrence occurrence) => (words.DescribeCauseAndReason(occurrence), occurrence.Note) switch
         {
             ({ } cause, { } note) => cause is [.., '.' or '!' or '?'] ? $"{cause} {note}" : $"{cause}. {note}",
             var (cause, note) => cause ?? note,

@@ -48,7 +48,7 @@ public sealed record WeekRow(Occurrence Occurrence, DayEntry Entry, DateOnly Day
             FormatTime(occurrence, firstDay, at)
         )
         {
-            Remark = words.DescribeCause(occurrence)?.TrimEnd('.'),
+            Remark = words.DescribeChangesAndNote(occurrence)?.TrimEnd('.'),
         };
         if (occurrence.IsCancelled)
         {
