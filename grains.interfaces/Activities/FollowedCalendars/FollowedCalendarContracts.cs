@@ -99,6 +99,19 @@ public sealed partial record CalendarRow(CalendarRowKind Kind, CalendarFacts? In
     [Id(8)]
     public string? UnknownPlace { get; init; }
 
+    /// <summary>True if its times change because one of the offering's several series is missing.</summary>
+    [Id(9)]
+    public bool LacksSeries { get; init; }
+
+    /// <summary>
+    /// True if people have signed up for a time that the calendar has moved or cancelled. Its row starts unticked, so
+    /// leaving it so is no answer.
+    /// </summary>
+    public bool WaitsUntilTicked =>
+        Kind == CalendarRowKind.Changed
+        && HasSignUps
+        && Fields.Any(it => it is ProgrammeField.Times or ProgrammeField.Dates or ProgrammeField.State);
+
     /// <summary>True if staff have not answered it yet.</summary>
     public bool WaitsForStaff => Kind != CalendarRowKind.Unchanged && !IsDeclined;
 

@@ -41,6 +41,12 @@ internal sealed class CalendarPolls(IEventStore store, IReadModel readModel, Sea
     public static Statement EraseAddress(OrganisationId centre, DateTimeOffset now) =>
         Statement.OfErasure($"UPDATE calendar_poll SET address = NULL, next = {now} WHERE centre = {centre.Value}");
 
+    /// <summary>Erases the address, but the polls go on, and fail until staff paste one.</summary>
+    public static Statement MarkAddressAsLost(OrganisationId centre) =>
+        Statement.OfErasure(
+            $"UPDATE calendar_poll SET address = '' WHERE centre = {centre.Value} AND address IS NOT NULL"
+        );
+
     /// <summary>It erases an earlier address.</summary>
     public Statement StoreAddress(OrganisationId centre, Uri address, DateTimeOffset now)
     {

@@ -144,7 +144,12 @@ internal sealed partial class FollowedCalendarGrain(
         }
 
         _contents = null;
-        await (Committed.IsFollowed ? Poll() : ReleaseAllIfStopped());
+        if (Committed.IsFollowed)
+        {
+            await Poll();
+        }
+
+        await ReleaseAllIfStopped();
 
         // The entries that nobody has ticked stay in memory only while staff look at them.
         _contents = null;

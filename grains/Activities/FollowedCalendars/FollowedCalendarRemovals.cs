@@ -2,20 +2,34 @@ using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.FollowedCalendars;
 
-/// <summary>
-/// A calendar that a centre has stopped following, whose address would otherwise return with a backup.
-/// </summary>
+/// <summary>A calendar that a centre has left, whose address would otherwise return with a backup.</summary>
 internal sealed class FollowedCalendarRemovals : IRemovals<FollowedCalendar, FollowedCalendarEvent>
 {
     private const string Stopped = "stopped";
+    private const string AddressReplaced = "address-replaced";
 
     /// <summary>Following again reverses nothing, because the backup has the earlier address.</summary>
     public IEnumerable<Removal> RemovalsIn(Transition<FollowedCalendar, FollowedCalendarEvent> transition) =>
-        transition.Events.OfType<CalendarStopped>().Select(_ => new Removal(Stopped));
+        transition.Events switch
+        {
+            [CalendarStopped] => [new Removal(Stopped)],
+            [CalendarFollowed] when transition.Before.IsFollowed => [new Removal(AddressReplaced)],
+            _ => [],
+        };
 
     public Decision<FollowedCalendarEvent> DecideRepeatedRemoval(
         FollowedCalendar state,
         Removal removal,
         RemovalContext context
-    ) => state.Stop() with { ExtraStatements = [CalendarPolls.EraseAddress(new(context.ResourceId), context.Now)] };
+    )
+    {
+        OrganisationId centre = new(context.ResourceId);
+        if (removal.ActionCode == Stopped)
+        {
+            return state.Stop() with { ExtraStatements = [CalendarPolls.EraseAddress(centre, context.Now)] };
+        }
+
+        // The new address is lost, so staff get a task to paste it again.
+        return new(Events: [], Refusal: null) { ExtraStatements = [CalendarPolls.MarkAddressAsLost(centre)] };
+    }
 }

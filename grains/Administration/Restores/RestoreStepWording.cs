@@ -53,6 +53,11 @@ internal static class RestoreStepWording
             "removed" when concept == "webhook" => say["Fjernede webhooker", "Fjerna webhookar", "Removed webhooks"],
             "removed" when concept == "source" => say["Fjernede kilder", "Fjerna kjelder", "Removed sources"],
             "removed" => say["Fjernede sider", "Fjerna sider", "Removed pages"],
+            _ when concept == "calendar" => say[
+                "Gamle adresser til kalendere",
+                "Gamle adresser til kalendrar",
+                "Old calendar addresses"
+            ],
             "stopped" => say["Stoppede kilder", "Stoppa kjelder", "Stopped sources"],
             "closed-down" => say["Nedlagte sentre", "Nedlagde senter", "Closed centres"],
             "succeeded-by" => say[

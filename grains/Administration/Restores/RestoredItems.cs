@@ -74,6 +74,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
                 new OrganisationId(id),
                 "apningstider"
             ),
+            "calendar" => new(say["Kalender", "Calendar"], new OrganisationId(id), "tilbud/kalender"),
             "help-words" => new(say["Hjelpeord", "Help words"], DeskPath: "hjelpeord"),
             _ => null,
         };

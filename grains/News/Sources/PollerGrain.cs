@@ -16,7 +16,7 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
     /// <summary>The number of parallel polls. Most of their time is spent waiting for other servers.</summary>
     private const int SideBySide = 64;
 
-    private readonly HashSet<string> _reading = [];
+    private readonly HashSet<DuePoll> _reading = [];
     private bool _isPolling;
 
     protected override bool CallsOtherServers => true;
@@ -57,34 +57,37 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
     }
 
     /// <summary>The sources that have been due longest, without those that are being polled.</summary>
-    private async Task<ImmutableArray<string>> ListDueSources(int free, CancellationToken cancellation)
+    private async Task<ImmutableArray<DuePoll>> ListDueSources(int free, CancellationToken cancellation)
     {
         var due = await readModel.Query(
             $"""
-            SELECT source, next FROM source_poll WHERE next <= {Clock.Now()}
-            UNION ALL SELECT 'calendar:' || centre AS source, next FROM calendar_poll WHERE next <= {Clock.Now()}
-            ORDER BY next, source LIMIT {(long)(SideBySide + _reading.Count)}
+            SELECT source AS id, 'source' AS kind, next FROM source_poll WHERE next <= {Clock.Now()}
+            UNION ALL SELECT centre AS id, 'calendar' AS kind, next FROM calendar_poll WHERE next <= {Clock.Now()}
+            ORDER BY next, id LIMIT {(long)(SideBySide + _reading.Count)}
             """,
-            row => row.Text("source"),
+            row => new DuePoll(row.Text("id"), IsCalendar: row.Text("kind") == "calendar"),
             cancellation
         );
         return [.. due.Where(it => !_reading.Contains(it)).Take(free)];
     }
 
     /// <summary>Polls a source. An error does not affect the others.</summary>
-    private async Task PollSource(string source)
+    private async Task PollSource(DuePoll source)
     {
         try
         {
-            await (
-                source.Split(':') is ["calendar", var centre]
-                    ? GrainFactory.FollowedCalendar(new(centre)).PollIfDue(CancellationToken.None)
-                    : GrainFactory.Source(new(source)).PollIfDue(CancellationToken.None)
-            );
+            if (source.IsCalendar)
+            {
+                await GrainFactory.FollowedCalendar(new(source.Id)).PollIfDue(CancellationToken.None);
+            }
+            else
+            {
+                await GrainFactory.Source(new(source.Id)).PollIfDue(CancellationToken.None);
+            }
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            NotRead(e, source);
+            NotRead(e, source.Id);
             await Task.Delay(PollInterval, Clock); // prevents a tight loop if a source's grain fails immediately; ends after one interval
         }
         finally
@@ -105,4 +108,7 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
         Message = "The list of sources to poll could not be read; it is tried again"
     )]
     private partial void PollFailed(Exception error);
+
+    /// <summary>A source by its id, or a calendar by that of its centre.</summary>
+    private sealed record DuePoll(string Id, bool IsCalendar);
 }

@@ -18,7 +18,10 @@ internal static class CalendarReader
     public static Refusal OnlyBusy { get; } =
         new(RefusalKind.Invalid, "calendar.only_busy", "The calendar hides its titles. Publish it with titles.");
 
-    /// <summary>Returns one entry for each UID, also for those that have no date in the coming months.</summary>
+    /// <summary>
+    /// Returns one entry for each UID, also for those that have no date in the coming months. One that only says «Busy»
+    /// is left out: the whole answer may hide its titles, so that does not prove it private.
+    /// </summary>
     /// <exception cref="OperationCanceledException">The caller has cancelled.</exception>
     public static Outcome<ImmutableArray<PublishedEntry>> Read(
         ReadOnlySpan<byte> file,
@@ -31,15 +34,14 @@ internal static class CalendarReader
             return NotACalendar;
         }
 
-        var unmarked = lines.Events.Where(it => !PrivateEntries.IsMarked(it)).ToList();
-        if (unmarked.Exists(PrivateEntries.SaysOnlyBusy) && unmarked.TrueForAll(PrivateEntries.IsPrivate))
+        if (PrivateEntries.HideAllTitles(lines.Events))
         {
             return OnlyBusy;
         }
 
         CalendarZones zones = new(lines.Zones);
         var entries = ImmutableArray.CreateBuilder<PublishedEntry>();
-        foreach (var blocks in lines.Events.GroupBy(KeyOf))
+        foreach (var blocks in lines.Events.GroupBy(KeyOf).Where(it => !PrivateEntries.IsOnlyBusy(it)))
         {
             cancellation.ThrowIfCancellationRequested();
             entries.Add(ReadEntry(blocks.Key, [.. blocks], zones, today));

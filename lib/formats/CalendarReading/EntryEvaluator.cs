@@ -20,7 +20,14 @@ internal sealed class EntryEvaluator(DateOnly today)
     /// <summary>How many days, weeks or months in a row may lack a date before the search gives up.</summary>
     private const int MaxEmptyIntervals = 400;
 
+    /// <summary>
+    /// How far ahead the end of a series counts. It covers a school year, so that an end does not come into view as a
+    /// change. Outlook gives an endless series an end a year ahead, and keeps moving that.
+    /// </summary>
+    private const int MonthsAheadForEnd = 11;
+
     private readonly DateOnly _horizon = today.AddMonths(CalendarReader.MonthsAhead);
+    private readonly DateOnly _latestEnd = today.AddMonths(MonthsAheadForEnd);
 
     /// <summary>Joins the lines of a text, such as Apple's name and address of a place. Null if it is blank.</summary>
     public static string? ToOneLine(string? text)
@@ -58,16 +65,19 @@ internal sealed class EntryEvaluator(DateOnly today)
         {
             Dates = [.. dates.Select(it => isCancelled ? it with { IsCancelled = true } : it)],
             IsSeries = master?.RecurrenceRule is not null || usualStarts.Count > 1 || overrides.Count > 0,
-            LastDay = lastDay > _horizon ? null : lastDay,
+            LastDay = lastDay > _latestEnd ? null : lastDay,
             IsCancelled = isCancelled,
         };
-        var hasOnlyTimesOfDay = dates.TrueForAll(it => it.IsCancelled || it.Ends - it.Starts < TimeSpan.FromDays(1));
-        return usualStarts.Count > 0 && hasOnlyTimesOfDay
-            ? entry with
-            {
-                Rhythm = RhythmOf(master!, usualStarts),
-            }
-            : entry;
+        var rhythm = usualStarts.Count > 0 ? RhythmOf(master!, usualStarts) : null;
+        if (rhythm is not null && dates.Exists(it => !it.IsCancelled && it.Ends - it.Starts >= TimeSpan.FromDays(1)))
+        {
+            throw new FormatException("A date of a weekly series lasts a whole day or more.");
+        }
+
+        return entry with
+        {
+            Rhythm = rhythm,
+        };
     }
 
     private WeeklyTime? RhythmOf(CalendarEvent master, List<DateTime> starts)
@@ -78,10 +88,10 @@ internal sealed class EntryEvaluator(DateOnly today)
         }
 
         var last = DateOnly.FromDateTime(starts[^1]);
-        return time with { From = DateOnly.FromDateTime(starts[0]), Until = last > _horizon ? null : last };
+        return time with { From = DateOnly.FromDateTime(starts[0]), Until = last > _latestEnd ? null : last };
     }
 
-    /// <summary>The starts by its rule and its <c>RDATE</c>s. The first one beyond the horizon is the last.</summary>
+    /// <summary>The starts by its rule and its <c>RDATE</c>s. The first one beyond the latest end is the last.</summary>
     private List<DateTime> StartsOf(CalendarEvent master)
     {
         var start = master.DtStart ?? throw new FormatException("The event has no start.");
@@ -121,7 +131,7 @@ internal sealed class EntryEvaluator(DateOnly today)
 
             var local = LocalTimeOf(period.StartTime);
             yield return local;
-            if (DateOnly.FromDateTime(local) > _horizon)
+            if (DateOnly.FromDateTime(local) > _latestEnd)
             {
                 yield break;
             }

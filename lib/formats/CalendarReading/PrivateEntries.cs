@@ -33,13 +33,21 @@ internal static class PrivateEntries
         "Privat avtale"
     );
 
-    /// <summary>An unknown class counts as private (RFC 5545, 3.8.1.3).</summary>
-    public static bool IsMarked(CalendarBlock block) =>
-        block.Lines.Any(it =>
-            CalendarLines.NameOf(it) == "CLASS" && !it.TrimEnd().EndsWith(":PUBLIC", StringComparison.OrdinalIgnoreCase)
-        );
+    /// <summary>True for a calendar that is published with its busy times only.</summary>
+    public static bool HideAllTitles(ImmutableArray<CalendarBlock> events)
+    {
+        var unmarked = events.Where(it => !IsMarked(it)).ToList();
+        var areAllBusy = !events.IsEmpty && events.All(SaysOnlyBusy);
+        return areAllBusy || (unmarked.Exists(SaysOnlyBusy) && unmarked.TrueForAll(IsPrivate));
+    }
 
-    public static bool SaysOnlyBusy(CalendarBlock block) => busyTitles.Contains(block.ValueOf("SUMMARY") ?? "");
+    /// <summary>True if only a title like «Busy» makes the events of a UID look private.</summary>
+    public static bool IsOnlyBusy(IEnumerable<CalendarBlock> blocks)
+    {
+        var byIsException = blocks.ToLookup(it => it.Has("RECURRENCE-ID"));
+        var deciding = byIsException.Contains(false) ? byIsException[false] : byIsException[true];
+        return deciding.All(IsPrivate) && deciding.Any(it => SaysOnlyBusy(it) && !IsMarked(it));
+    }
 
     public static bool IsPrivate(CalendarBlock block) =>
         IsMarked(block) || SaysOnlyBusy(block) || privateTitles.Contains(block.ValueOf("SUMMARY") ?? "");
@@ -50,4 +58,12 @@ internal static class PrivateEntries
         var date = block.Lines.Where(it => CalendarLines.NameOf(it) is "RECURRENCE-ID" or "SEQUENCE");
         return IsPrivate(block) ? new([.. date, "STATUS:CANCELLED", $"CLASS:{Class}"]) : block;
     }
+
+    /// <summary>An unknown class counts as private (RFC 5545, 3.8.1.3).</summary>
+    private static bool IsMarked(CalendarBlock block) =>
+        block.Lines.Any(it =>
+            CalendarLines.NameOf(it) == "CLASS" && !it.TrimEnd().EndsWith(":PUBLIC", StringComparison.OrdinalIgnoreCase)
+        );
+
+    private static bool SaysOnlyBusy(CalendarBlock block) => busyTitles.Contains(block.ValueOf("SUMMARY") ?? "");
 }

@@ -29,7 +29,7 @@ internal sealed record PublishedEntry(string Key, EntryKind Kind, string Title =
     /// <summary>Its rule with its first and last day, if an offering can express that.</summary>
     public WeeklyTime? Rhythm { get; init; }
 
-    /// <summary>The last day of a series; null if that is more than six months ahead.</summary>
+    /// <summary>The last day of a series; null if that is nearly a year ahead, or further.</summary>
     public DateOnly? LastDay { get; init; }
 
     /// <summary>True if it is cancelled as a whole.</summary>

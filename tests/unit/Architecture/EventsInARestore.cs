@@ -10,7 +10,7 @@ public class EventsInARestore
         activity: changed organiser_declined organiser_withdrew reshaped seats_changed door_link_made
         activity: door_link_withdrawn member_answered network_removed private_link_replaced
         activity: schedule_changed closing_overruled mention_answered organiser_uninvited
-        calendar: stopped
+        calendar: followed stopped
         centre: closed
         consultation: network_removed response_abandoned verdict_given party_left lead_changed
         hours: written
@@ -54,7 +54,7 @@ public class EventsInARestore
         activity: held reported reason_corrected reshaping_seen seats_planned shares_released registered
         activity: message_sent private_link_shown participants_notified review_requested
         activity: participant_contacted call_undone repeats_converted members_invited removal_seen sent doubted
-        calendar: followed item_linked item_released entries_declined
+        calendar: item_linked item_released entries_declined
         centre: created changed reopened
         consultation: discovered changed opened closed removal_seen response_begun section_written
         consultation: amendment_proposed amendment_accepted amendment_rejected commented thread_resolved

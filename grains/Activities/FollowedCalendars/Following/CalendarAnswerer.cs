@@ -18,8 +18,8 @@ internal sealed class CalendarAnswerer(CalendarSender sender, CentrePlaces place
     public IEnumerable<LinkReading> ReadingsToAnswer(CalendarProposal proposal)
     {
         var isAnswerable = proposal.Row.Kind is not (CalendarRowKind.Unchanged or CalendarRowKind.Unreadable);
-        var isAnswered = IsTicked(proposal) || (!proposal.IsOffer && WasShown(proposal));
-        return isAnswerable && isAnswered ? proposal.Readings : [];
+        var isDeclined = WasShown(proposal) && !proposal.IsOffer && !proposal.Row.WaitsUntilTicked;
+        return isAnswerable && (IsTicked(proposal) || isDeclined) ? proposal.Readings : [];
     }
 
     /// <summary>Returns the item's link afterwards.</summary>
@@ -30,9 +30,9 @@ internal sealed class CalendarAnswerer(CalendarSender sender, CentrePlaces place
         var answered = reading.Answered(isTicked);
         if (row.Kind is CalendarRowKind.Missing or CalendarRowKind.Private)
         {
-            var sent = await (
-                isTicked ? sender.End(answered.Link) : sender.SetUnconfirmed(answered.Link, isUnconfirmed: false)
-            );
+            var sent = isTicked
+                ? await sender.End(answered.Link)
+                : await sender.SetUnconfirmed(answered.Link, isUnconfirmed: false);
             return sent.Select(_ => answered.Link);
         }
 

@@ -98,8 +98,8 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
         if (reading.Presence == LinkPresence.Private)
         {
             var comparison = await sender.Compare(reading);
-            var concernsNobody = !comparison.HasSignUps || link.IsOver(contents.Today);
-            if (concernsNobody && await sender.Withdraw(link, item))
+            var expectsParticipants = comparison.HasSignUps && !link.IsOff && !link.IsOver(contents.Today);
+            if (!expectsParticipants && await sender.Withdraw(link, item))
             {
                 return new(item.Id, Link: null, Proposal: null);
             }

@@ -51,23 +51,18 @@ internal sealed class CalendarSender(IGrainFactory grains, OrganisationId centre
         // What returns after a tick can change its times too.
         var reconciliation = _unasked with { Ticked = [ProgrammeField.State] };
         var link = reading.Link;
-        var comparison = await (
-            link.Shape == EntryShape.Weekly
-                ? Offering(link)
-                    .CompareWithWanted(
-                        by,
-                        reconciliation,
-                        WantedItems.ToOffering(reading, TickedTexts.None),
-                        CancellationToken.None
-                    )
-                : Activity(link)
-                    .CompareWithWanted(
-                        by,
-                        reconciliation,
-                        WantedItems.ToActivity(reading, TickedTexts.None),
-                        CancellationToken.None
-                    )
-        );
+        Outcome<ProgrammeComparison> comparison;
+        if (link.Shape == EntryShape.Weekly)
+        {
+            var wanted = WantedItems.ToOffering(reading, TickedTexts.None);
+            comparison = await Offering(link).CompareWithWanted(by, reconciliation, wanted, CancellationToken.None);
+        }
+        else
+        {
+            var wanted = WantedItems.ToActivity(reading, TickedTexts.None);
+            comparison = await Activity(link).CompareWithWanted(by, reconciliation, wanted, CancellationToken.None);
+        }
+
         return comparison.Value ?? new([new(ProgrammeField.Times, IsNew: true, CanChange: true)], HasSignUps: false);
     }
 

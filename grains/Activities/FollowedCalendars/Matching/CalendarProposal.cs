@@ -33,6 +33,7 @@ internal sealed record CalendarProposal(
         {
             Fields = isPresent ? [.. fields.Order()] : [],
             IsDeclined = reading.Link.IsKept,
+            LacksSeries = reading.Presence == LinkPresence.PartlyMissing,
             NeedsOwnForm = waiting.Exists(it => !it.CanChange),
         };
         return new CalendarProposal(row, [item.Id], [reading]).WithItem(item, comparison);
@@ -43,7 +44,9 @@ internal sealed record CalendarProposal(
     {
         var differences = comparison.Differences.Where(it => it.Field != ProgrammeField.State).ToList();
         var fields = differences.Where(it => it.CanChange).Select(it => it.Field);
-        var hasOtherPlace = Row.InCalendar!.Place is { } place && !item.IsAt(place);
+
+        // One tick cannot both let it follow and keep its address withheld, so its place stays as it is.
+        var hasOtherPlace = Row.InCalendar!.Place is { } place && !item.IsAt(place) && !item.WithholdsAddress;
         var row = Row with
         {
             Fields = [.. hasOtherPlace ? fields.Append(ProgrammeField.Place) : fields],

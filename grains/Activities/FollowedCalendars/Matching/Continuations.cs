@@ -85,7 +85,8 @@ internal static class Continuations
         CalendarContents contents
     )
     {
-        var vanished = namesakes.FindAll(it => !it.IsOver(contents.Today) && contents.Find(it.Keys[0]) is null);
+        var awaited = namesakes.FindAll(it => !it.IsOver(contents.Today) && !it.IsKept);
+        var vanished = awaited.FindAll(it => contents.Find(it.Keys[0]) is null);
         var onSameDay = vanished.FindAll(it => it.LastDay == ProgrammeItem.LastDayOf(entry.Dates[0].Ends));
         return (onSameDay.Count > 0 ? onSameDay : vanished) is [var link] ? [link with { Keys = [entry.Key] }] : [];
     }

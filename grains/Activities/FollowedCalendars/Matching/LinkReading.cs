@@ -66,8 +66,14 @@ internal sealed record LinkReading(
     }
 
     /// <summary>An offering's times with the dates that differ. Only ticked notes are among them.</summary>
-    public WeeklyTimes Week =>
-        new(SeriesTimes.TimesOf(Series, Today), SeriesTimes.ExceptionsOf(Series, Link.PublishedNotes, Today));
+    public WeeklyTimes Week
+    {
+        get
+        {
+            var held = IsCancelled ? Series : Series.RemoveAll(it => it.IsCancelled);
+            return new(SeriesTimes.TimesOf(held, Today), SeriesTimes.ExceptionsOf(held, Link.PublishedNotes, Today));
+        }
+    }
 
     private IEnumerable<string> NoteDigests => SeriesTimes.NotesOf(Series, Today).Select(it => it.Digest);
 

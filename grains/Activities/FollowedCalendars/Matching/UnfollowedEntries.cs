@@ -87,7 +87,12 @@ internal sealed class UnfollowedEntries(
             foreach (var date in UnlinkedDatesOf(entry))
             {
                 var existing = _namesakes[Names.Normalise(date.Title)]
-                    .FirstOrDefault(it => IsOnlyOn(it, date) && taken.Add(it.Id));
+                    .FirstOrDefault(it => IsOnlyOn(it, date) && !taken.Contains(it.Id));
+                if (existing is not null)
+                {
+                    taken.Add(existing.Id);
+                }
+
                 var reading = LinkReading.OfNewDate(existing?.Id ?? "", entry, date, contents.Today);
                 var isUsual = (date.Title, date.Place) == (entry.Title, entry.Place);
                 if (existing is null && isUsual)
@@ -160,9 +165,18 @@ internal sealed class UnfollowedEntries(
             return null;
         }
 
-        return _linksByKey[entry.Key]
-            .Where(it => it.Shape == EntryShape.Dated && it.TitleDigest == CalendarLink.DigestOf(date.Title))
+        // Dates that have left the series may have moved to these days, so staff see both together.
+        var links = _linksByKey[entry.Key].Where(it => it.Shape == EntryShape.Dated).ToList();
+        var inUse = links.Where(it => !it.IsOff && !it.IsKept);
+        if (inUse.Any(it => LinkReading.Of(it, contents).Presence == LinkPresence.Missing))
+        {
+            return null;
+        }
+
+        var latest = links
+            .Where(it => it.TitleDigest == CalendarLink.DigestOf(date.Title))
             .Where(it => date.Place is null || it.PlaceDigest == CalendarLink.DigestOf(date.Place))
             .MaxBy(it => it.UsualDay);
+        return latest is { IsOff: false } ? latest : null;
     }
 }

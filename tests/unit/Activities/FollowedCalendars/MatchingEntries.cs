@@ -170,6 +170,65 @@ public class MatchingEntries
     }
 
     [Fact]
+    public void a_series_of_dates_that_moves_to_other_days_adds_none_by_itself()
+    {
+        var calendar = Following(walk.With("RRULE:FREQ=MONTHLY"));
+        var moved = Read((walk with { Day = thursday.AddDays(1) }).With("RRULE:FREQ=MONTHLY"));
+
+        Assert.Empty(new UnfollowedEntries(calendar, moved, []).AddedDates());
+        Assert.Equal(6, Assert.Single(Offers(calendar, moved)).Readings.Length);
+    }
+
+    [Fact]
+    public void a_series_whose_activities_staff_have_cancelled_adds_no_more()
+    {
+        var monthly = walk.With("RRULE:FREQ=MONTHLY");
+        var calendar = Following(monthly);
+        var cancelled = calendar with { Links = [.. calendar.Links.Select(it => it with { IsOff = true })] };
+
+        Assert.Empty(new UnfollowedEntries(cancelled, ReadOn(new(2026, 12, 10), monthly), []).AddedDates());
+    }
+
+    [Fact]
+    public void an_appointment_that_staff_let_stay_is_not_moved_by_a_namesake()
+    {
+        var calendar = Following(walk);
+        var kept = calendar with { Links = [calendar.Links[0] with { IsKept = true }] };
+
+        Assert.Empty(Continuations.Find(kept, Read(later)));
+    }
+
+    [Fact]
+    public void a_cancelled_series_beside_another_leaves_the_weekly_times()
+    {
+        var link = Following(walk.Weekly(), later.Weekly()).Links[0];
+
+        var week = LinkReading.Of(link, Read(walk.Weekly(), later.Weekly().With("STATUS:CANCELLED"))).Week;
+
+        Assert.Equal(11, Assert.Single(week.Times).Starts.Hour);
+        Assert.Empty(week.Exceptions);
+    }
+
+    [Fact]
+    public void a_restore_erases_a_replaced_address_but_goes_on_polling()
+    {
+        FollowedCalendarRemovals removals = new();
+        var followed = FollowedCalendar.None.With(new CalendarFollowed());
+        var removal = removals
+            .RemovalsIn(new(followed, [new CalendarFollowed()], followed, Caller.System, today))
+            .Single();
+
+        var repeated = removals.DecideRepeatedRemoval(
+            followed,
+            removal,
+            new("calendar/k:kbt", DateTimeOffset.UnixEpoch)
+        );
+
+        Assert.Empty(repeated.Events);
+        Assert.True(Assert.Single(repeated.ExtraStatements!.Value).IsErasure);
+    }
+
+    [Fact]
     public void a_split_series_of_dates_keeps_its_activities()
     {
         var calendar = Following(walk.With("RRULE:FREQ=MONTHLY"));

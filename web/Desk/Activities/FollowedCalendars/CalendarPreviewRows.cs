@@ -35,20 +35,20 @@ internal sealed class CalendarPreviewRows(DeskContext at)
             _ => PreviewSection.New,
         };
 
+    private static bool StartsTicked(CalendarRow row)
+    {
+        var needsCare = row.HasSignUps || row.MayRevealPlace || row.LacksSeries;
+        return row.Kind == CalendarRowKind.Changed && !row.Fields.IsEmpty && !needsCare;
+    }
+
     private PreviewRow ToLine(CalendarRow row) =>
         new(SectionOf(row), row.Id, row.Title.Length > 0 ? row.Title : Words.Unnamed)
         {
             Summary = row.Kind == CalendarRowKind.Changed ? null : Summarise(row),
             Changes = [.. row.Fields.Select(it => DescribeChange(it, row.InProgramme!, row.InCalendar!))],
-            IsTicked =
-                row
-                    is {
-                        Kind: CalendarRowKind.Changed,
-                        HasSignUps: false,
-                        MayRevealPlace: false,
-                        Fields.IsEmpty: false
-                    },
+            IsTicked = StartsTicked(row),
             SignUps = row.SignUps,
+            HasUncountedSignUps = row is { HasSignUps: true, SignUps: 0 },
             Question =
                 row.Kind == CalendarRowKind.Unreadable ? Words.AskAboutUnreadable(row.InProgramme is not null) : null,
             Remarks = [.. RemarksOn(row).OfType<string>()],
@@ -69,6 +69,8 @@ internal sealed class CalendarPreviewRows(DeskContext at)
         yield return hasOwnDates ? DescribeSingleDates(row.InCalendar!) : null;
         yield return row.Kind == CalendarRowKind.Existing ? Words.WouldFollowCalendar : null;
         yield return row.Kind == CalendarRowKind.Private ? Words.TurnedPrivate : null;
+        yield return row.LacksSeries ? Words.OneSeriesIsMissing : null;
+        yield return row.WaitsUntilTicked ? Words.WaitsUntilTicked : null;
         yield return row.HasNamesake ? Words.CalendarNamesakeStays : null;
         yield return row.MayRevealPlace ? Words.CalendarPlaceMayReveal : null;
         yield return row.NeedsOwnForm ? Words.ChangeOnItsOwnPage : null;

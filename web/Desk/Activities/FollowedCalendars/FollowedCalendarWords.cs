@@ -48,9 +48,9 @@ internal static class FollowedCalendarWords
             "A calendar can contain private appointments. Tick only what is open to everyone."];
         public string NotInCalendar => words["Står ikke i kalenderen", "Står ikkje i kalenderen", "Not in the calendar"];
         public string WhatACalendarPublishes => words[
-            "Navn, tid og sted for det du har krysset av, fra i dag. Nye tider og avlysninger følger så av seg selv. Notater og inviterte i kalenderen blir aldri vist.",
-            "Namn, tid og stad for det du har kryssa av, frå i dag. Nye tider og avlysingar følgjer så av seg sjølve. Notat og inviterte i kalenderen blir aldri viste.",
-            "The name, time and location of what you tick, from today. New times and cancellations then follow automatically. Notes and guests are never shown."];
+            "Navn, tid og sted for det du har krysset av, fra i dag. Det som er uten kryss, blir som før. Nye tider og avlysninger følger så av seg selv. Notater og inviterte i kalenderen blir aldri vist.",
+            "Namn, tid og stad for det du har kryssa av, frå i dag. Det som er utan kryss, blir som før. Nye tider og avlysingar følgjer så av seg sjølve. Notat og inviterte i kalenderen blir aldri viste.",
+            "The name, time and location of what you tick, from today. Anything unticked stays as it is. New times and cancellations then follow automatically. Notes and guests are never shown."];
         public string InOwnHouse => words["I huset", "I huset", "In your building"];
         public string NoPlaceGiven => words["Sted ikke oppgitt", "Stad ikkje oppgitt", "No location given"];
         public string GoesAhead => words["Blir noe av", "Blir noko av", "Going ahead"];
@@ -61,9 +61,17 @@ internal static class FollowedCalendarWords
             "Dette har de frå før. Kryss av, så følgjer det kalenderen.",
             "You already have this. Tick it to keep it in step with the calendar."];
         public string TurnedPrivate => words[
-            "Dette er nå privat i kalenderen, men står fortsatt på nettsiden.",
-            "Dette er no privat i kalenderen, men står framleis på nettsida.",
-            "This is now private in the calendar, but is still on the website."];
+            "Dette er nå privat i kalenderen, men står fortsatt på nettsiden. Er det alt holdt, må du slette navnet på aktivitetens egen side.",
+            "Dette er no privat i kalenderen, men står framleis på nettsida. Er det alt halde, må du slette namnet på sida til aktiviteten.",
+            "This is now private in the calendar, but is still on the website. If it has been held, erase its name on the activity’s own page."];
+        public string OneSeriesIsMissing => words[
+            "Én av seriene står ikke i kalenderen. Uten kryss blir tidene stående.",
+            "Éin av seriane står ikkje i kalenderen. Utan kryss blir tidene ståande.",
+            "One of its series is not in the calendar. Leave this unticked to keep its times."];
+        public string WaitsUntilTicked => words[
+            "Dette venter til du krysser av, eller endrer det tilbake i kalenderen.",
+            "Dette ventar til du kryssar av, eller endrar det tilbake i kalenderen.",
+            "This waits until you tick it, or change it back in the calendar."];
         public string CalendarNamesakeStays => words[
             "Dere har alt noe med dette navnet. Krysser du av, blir begge stående.",
             "De har alt noko med dette namnet. Kryssar du av, blir begge ståande.",
@@ -99,9 +107,9 @@ internal static class FollowedCalendarWords
 
         public string AskAboutUnreadable(bool isFollowed) => isFollowed
             ? words[
-                "Vi forstår ikke tidene lenger, så det står «Ring før du kommer». Se at det har navn, start og slutt i kalenderen.",
-                "Vi forstår ikkje tidene lenger, så det står «Ring før du kjem». Sjå at det har namn, start og slutt i kalenderen.",
-                "We can no longer read its times, so it says ‘Call before you come’. Check its name, start and end in the calendar."]
+                "Vi forstår ikke tidene lenger, så det står «Ring før du kommer». Se at hver dato har navn og klokkeslett for start og slutt i kalenderen.",
+                "Vi forstår ikkje tidene lenger, så det står «Ring før du kjem». Sjå at kvar dato har namn og klokkeslett for start og slutt i kalenderen.",
+                "We can no longer read its times, so it says ‘Call before you come’. Check that each date has a name, and a start and end time."]
             : words[
                 "Vi forstår ikke tidene. Skal det på programmet? Gi det navn, start og slutt i kalenderen, høyst én gang om dagen.",
                 "Vi forstår ikkje tidene. Skal det på programmet? Gi det namn, start og slutt i kalenderen, høgst éin gong om dagen.",

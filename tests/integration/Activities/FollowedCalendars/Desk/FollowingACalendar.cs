@@ -128,6 +128,8 @@ public sealed class FollowingACalendar(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal(["Quiz 2 18 ring-first"], await _desk.ReadAgenda());
         _desk.Staff.Shows("Én påmeldt må få beskjed");
         Assert.Empty(_desk.Staff.Page.QuerySelectorAll("[name=valgt][checked]"));
+        await _desk.Save(_ => false);
+        Assert.Equal(["Quiz 2 18 ring-first"], await _desk.ReadAgenda());
         await _desk.Save(_ => true);
 
         Assert.Equal(["Quiz 2 19 on"], await _desk.ReadAgenda());
@@ -158,6 +160,22 @@ public sealed class FollowingACalendar(RunningGateway gateway) : IAsyncLifetime
 
         Assert.Equal(["Quiz 2 18 ring-first"], await _desk.ReadAgenda());
         _desk.Staff.Shows("Dette er nå privat i kalenderen");
+
+        await _desk.Save(_ => true);
+
+        Assert.Empty(await _desk.ReadAgenda());
+    }
+
+    [Fact, Trait("Size", "rest")]
+    public async Task a_missing_one_of_two_series_starts_unticked_and_keeps_its_times()
+    {
+        var friday = new CalendarEventLines("friday", "Turgruppe", Monday.AddDays(4), 11);
+        await _desk.FollowAll(Walk.Weekly(until: Monday), friday.Weekly(until: friday.Day));
+        await _desk.Change(Walk.Weekly(until: Monday));
+
+        await _desk.Staff.Press("Oppdater programmet");
+
+        Assert.Equal(["Turgruppe 0 11 on", "Turgruppe 4 11 on"], await _desk.ReadAgenda());
     }
 
     [Fact, Trait("Size", "rest")]

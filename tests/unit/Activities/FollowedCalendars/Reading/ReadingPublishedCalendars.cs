@@ -149,8 +149,9 @@ public class ReadingPublishedCalendars
     [Theory]
     [InlineData("UNTIL=20261112", "2026-11-12")]
     [InlineData("UNTIL=20261111T225959Z", "2026-11-05")]
+    [InlineData("UNTIL=20270826T100000Z", "2027-08-26")]
     [InlineData("UNTIL=20271104T100000Z", null)]
-    public void a_series_has_a_last_day_only_within_six_months(string until, string? last)
+    public void a_series_has_a_last_day_unless_that_is_a_year_ahead(string until, string? last)
     {
         var entry = ReadOne(Google($"{Walk}\nRRULE:FREQ=WEEKLY;{until}"));
 
@@ -189,7 +190,7 @@ public class ReadingPublishedCalendars
     [InlineData("SUMMARY:Samtale med Ola\nCLASS:PRIVATE")]
     [InlineData("SUMMARY:Samtale med Ola\nclass:confidential")]
     [InlineData("SUMMARY:Privat avtale\nCLASS:PUBLIC")]
-    [InlineData("SUMMARY:Busy")]
+    [InlineData("SUMMARY:Busy\nCLASS:PRIVATE")]
     public void a_private_entry_has_only_its_key(string lines)
     {
         var entries = Read(Google(Walk, $"UID:2\n{lines}\nLOCATION:Hjemme\nDTSTART:20261110T100000Z\nDURATION:PT1H"));
@@ -232,6 +233,24 @@ public class ReadingPublishedCalendars
     [InlineData("Opptatt")]
     public void a_calendar_with_only_busy_times_is_refused(string title) =>
         Assert.Equal(CalendarReader.OnlyBusy, TryRead(Google(Walk.Replace("Turgruppe", title))).Refusal);
+
+    [Fact]
+    public void a_busy_entry_beside_an_unknown_word_is_left_out_instead_of_being_private()
+    {
+        var away = Walk.Replace("walk@", "2@").Replace("Turgruppe", "Fraværende");
+
+        var entry = ReadOne(Google(Walk.Replace("Turgruppe", "Opptatt"), away));
+
+        Assert.Equal("Fraværende", entry.Title);
+    }
+
+    [Fact]
+    public void a_weekly_series_with_one_whole_day_is_a_question()
+    {
+        const string Trip = "UID:walk@example.org\nRECURRENCE-ID:20261112T100000Z\nDTSTART;VALUE=DATE:20261112";
+
+        Assert.Equal(EntryKind.Unreadable, ReadOne(Google($"{Walk}\nRRULE:FREQ=WEEKLY", Trip)).Kind);
+    }
 
     [Fact]
     public void a_calendar_that_is_cut_off_anywhere_is_refused()
