@@ -29,7 +29,8 @@ internal sealed class SiteSearchQueries(
         var needs = AskedNeeds.Read(typed);
         var hits = await FindHits(question, typed, needs, scope, sources, cancellation);
         var answer = await answers.Build(question, hits, sources, cancellation);
-        return answer with { IsAboutViolence = needs.Threat != Threat.None };
+        var ofPlaceField = AskedNeeds.Read(QuestionWord.Split(question.Place ?? ""));
+        return answer with { IsAboutViolence = needs.Threat != Threat.None || ofPlaceField.Threat != Threat.None };
     }
 
     private async Task<QuestionHits> FindHits(

@@ -202,7 +202,7 @@ public class FindingSomewhereToGoNow
                 );
                 SearchPageModel model = new(new() { Words = home }, answer, Help: [])
                 {
-                    Surroundings = new(Surroundings.DoorsAround(answer.Place!), Items: [], IsAnyNear: true),
+                    Surroundings = new(Surroundings.DoorsAround(answer.Place!), Items: []),
                 };
                 var search = await Render<SearchPage>(model, now);
                 var nearestOpen = list.QuerySelector("section > p > b + a")?.GetAttribute("href");

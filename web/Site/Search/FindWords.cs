@@ -81,12 +81,13 @@ internal static class FindWords
         }
 
         /// <summary>A heading names the subject, and never says that something fits.</summary>
-        public string HeadingOf(HitFit fit, SiteAnswer answer) => fit switch
+        public string HeadingOf(HitFit fit, SearchPageModel page) => fit switch
         {
             HitFit.OtherDay => words["Til andre tider", "Til andre tider", "At other times"],
             HitFit.Elsewhere => words["Andre steder", "Andre stader", "In other places"],
             HitFit.Over => words.NoMoreDates,
-            _ => words.HeadingOfSubject(answer),
+            _ when page.IsCrisis => words["Tilbud", "Tilbod", "On offer"],
+            _ => words.HeadingOfSubject(page.Answer),
         };
 
         private string HeadingOfSubject(SiteAnswer answer)

@@ -12,14 +12,23 @@ namespace NetworkBackend.Web.Search;
 
 /// <summary>What there is around the visitor, whatever she asked, so that a gap in a word list hides nothing.</summary>
 /// <param name="Doors">The centres within reach, or else the nearest. Without a place, some open ones.</param>
-/// <param name="Items">The offerings and activities within reach that are no hits, or else the remote ones.</param>
-/// <param name="IsAnyNear">False if nothing is within reach, or she has named no place.</param>
-public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<SiteHit> Items, bool IsAnyNear)
+/// <param name="Items">The offerings and activities within reach that are no hits. Far from every centre, the remote ones too.</param>
+public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<SiteHit> Items)
 {
-    internal const int FewCentres = 3;
+    private const int FewCentres = 3;
 
     /// <summary>The page links to the whole agenda of the place.</summary>
     private const int MaxItems = 200;
+
+    /// <summary>True if a centre is within reach.</summary>
+    public bool IsAnyNear => Doors.Any(IsWithinReach);
+
+    /// <summary>The centres of neighbouring towns, which follow the town's own offerings.</summary>
+    public ImmutableArray<Door> FartherDoors => Doors.RemoveAll(it => !IsAnyNear || it.Distance == Doors[0].Distance);
+
+    /// <summary>A few centres to go to. Within reach, open ones come first.</summary>
+    public ImmutableArray<Door> DoorsToVisit =>
+        [.. Doors.OrderByDescending(it => it.CanWalkIn && IsAnyNear).Take(FewCentres)];
 
     internal static async Task<Surroundings> Load(
         SiteAnswer answer,
@@ -30,7 +39,7 @@ public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<Sit
     {
         if (answer.Place is not { } place)
         {
-            return new(await grains.DoorQueries.ToVisit([], FewCentres, at.Now, cancellation), [], IsAnyNear: false);
+            return new(await grains.DoorQueries.ToVisit([], FewCentres, at.Now, cancellation), []);
         }
 
         AgendaSelection selection = new(at.Today, at.Today.AddMonths(3))
@@ -47,11 +56,9 @@ public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<Sit
             .. agenda.Items.Select(it => ToHit(it, at)),
             .. agenda.AnyTime.Select(it => ToHit(it, agenda.AnyTimeDistances?[it.Id], at)),
         ];
-        var hasNearItems = all.Any(it => it.Fit == HitFit.Fits);
-        var others = all.Where(it => it.Fit == HitFit.Fits || !hasNearItems)
+        var others = all.Where(it => it.Fit == HitFit.Fits || !place.Doors.Any(IsWithinReach))
             .ExceptBy(answer.LocalHits.Select(it => it.Thing.Id), it => it.Thing.Id);
-        var doors = DoorsAround(place);
-        return new(doors, [.. others.OrderBy(it => it.Distance)], hasNearItems || doors.Any(IsWithinReach));
+        return new(DoorsAround(place), [.. others.OrderBy(it => it.Distance ?? int.MaxValue)]);
     }
 
     internal static ImmutableArray<Door> DoorsAround(DoorsFromPlace place) =>

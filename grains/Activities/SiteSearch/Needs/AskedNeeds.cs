@@ -31,13 +31,16 @@ internal sealed record AskedNeeds(ImmutableArray<NeedMention> Mentions)
     {
         get
         {
-            if (!Has(NeedKind.Relatives) || Has(NeedKind.LifeEvents) || Threat != Threat.None)
+            var namesRelative = Has(NeedKind.Relatives) && !Has(NeedKind.LifeEvents);
+            if (Threat == Threat.None)
             {
-                return false;
+                return namesRelative && (Has(Need.OfAllRelatives) || Has(NeedKind.Troubles) || !Has(NeedKind.Wishes));
             }
 
-            var saysSo = Mentions.Any(it => it.Need == Need.OfAllRelatives);
-            return saysSo || Has(NeedKind.Troubles) || !Has(NeedKind.Wishes);
+            // "Redd for" means both afraid of somebody and afraid for somebody.
+            var hasOtherTrouble = NeedsOf(NeedKind.Troubles).Except([Need.Anxiety, Need.Anger]).Any();
+            var mayBeWorry = namesRelative && !Has(Need.Anger) && !Has(Need.Partners);
+            return Threat == Threat.Fear && (hasOtherTrouble || mayBeWorry);
         }
     }
 
@@ -48,11 +51,7 @@ internal sealed record AskedNeeds(ImmutableArray<NeedMention> Mentions)
         {
             if (Threat != Threat.None)
             {
-                // Somebody who fears for a son who drinks is exposed to his trouble.
-                var hasOtherTrouble = NeedsOf(NeedKind.Troubles).Except([Need.Anxiety, Need.Anger]).Any();
-                return Threat == Threat.Fear && hasOtherTrouble
-                    ? [Need.OfAllRelatives, Need.Violence]
-                    : [Need.Violence];
+                return IsRelativeAsking ? [Need.OfAllRelatives, Need.Violence] : [Need.Violence];
             }
 
             var subjects = NeedsOf(NeedKind.Troubles, NeedKind.LifeEvents, NeedKind.Wishes);
@@ -94,6 +93,8 @@ internal sealed record AskedNeeds(ImmutableArray<NeedMention> Mentions)
     }
 
     public bool Has(NeedKind kind) => Mentions.Any(it => it.Need.Kind == kind);
+
+    public bool Has(Need need) => Mentions.Any(it => it.Need == need);
 
     public bool Includes(QuestionWord word) => Mentions.Any(it => it.Words.Contains(word));
 

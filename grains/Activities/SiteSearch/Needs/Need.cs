@@ -35,6 +35,8 @@ internal sealed record Need(
 
     public static Need Anger { get; } = All.Single(it => it.Name.English == "anger");
 
+    public static Need Partners { get; } = All.Single(it => it.Name.English == "partners");
+
     /// <summary>The need of those who are exposed to violence or abuse.</summary>
     public static Need Violence { get; } = All.Single(it => it.Name.English == "violence and abuse");
 

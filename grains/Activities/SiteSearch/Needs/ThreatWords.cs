@@ -19,12 +19,13 @@ internal enum Threat
 internal static class ThreatWords
 {
     private const string Others = "han hun ho ham henne eks eksen eksmannen he she him her ex";
-    private const string Speaker = "jeg eg æ je im am";
-    private const string Fear = "redd redde livredd frykter fryktar afraid scared";
+    private const string Speaker = "jeg eg æ je im am me";
+    private const string Fear = "redd redde livredd frykter fryktar afraid scared scares frightened frightens";
     private const string Harm = "slår slo slå truer truar trugar drepe kvelertak voldtok hits beats threatens kill";
+    private const string HarmIfBeforeMe = "hit hurt hurts beat";
 
     /// <summary>"Han vil drepe seg" is a relative's question.</summary>
-    private const string Reflexive = "seg sæ himself herself";
+    private const string Suicide = "seg sæ sitt selvmord sjølvmord himself herself myself suicide";
 
     public static Threat Read(ImmutableArray<QuestionWord> typed, AskedNeeds needs)
     {
@@ -36,7 +37,8 @@ internal static class ThreatWords
             return others.Length > 0 || violence.Words.Length > 1 ? Threat.Violence : Threat.Subject;
         }
 
-        if (others.Length > 0 && Find(Harm).Any(it => !needs.Includes(it)) && !Find(Reflexive).Any())
+        var harmToMe = Find(HarmIfBeforeMe).Where(it => typed.ElementAtOrDefault(typed.IndexOf(it) + 1)?.Key == "me");
+        if (others.Length > 0 && Find(Harm).Concat(harmToMe).Any(it => !needs.Includes(it)) && !Find(Suicide).Any())
         {
             return Threat.Violence;
         }

@@ -84,7 +84,7 @@ public partial class AskingTheSite
         var site = await sites.On(kind);
         var page = await site.Ask("mistet broren min i selvmord i fjor");
 
-        Assert.Equal(["Steder å gå", "Tilbud om sorg i hele landet"], HeadingsIn(page));
+        Assert.Equal(["Steder å gå", "Tilbud"], HeadingsIn(page));
         Assert.Equal(["Sorg på video", "Sorg og savn"], TitlesIn(page));
         Assert.Equal("Steder å gå", HeadingsIn(await site.Open("/sok?q=yoga&sted=selvmord"))[0]);
     }
@@ -105,6 +105,7 @@ public partial class AskingTheSite
             Assert.Equal(["116 006", "116 111"], TextsIn(await site.Ask(question), ".urgent + .urgent strong"));
         }
 
+        Assert.NotEmpty(TextsIn(await site.Open("/sok?sted=han+truer"), ".urgent + .urgent"));
         await site.Finds("jeg blir så sint", "Ta ansvar");
         Assert.Empty(TextsIn(await site.Ask("jeg blir så sint"), ".urgent + .urgent"));
         await site.EndOfferings(added);
