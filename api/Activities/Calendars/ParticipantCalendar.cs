@@ -15,7 +15,7 @@ internal sealed record ParticipantCalendar(string? Code, Problem? Problem)
         IEndpointParameterMetadataProvider
 {
     private const string Parameter = "participant";
-    private const int StepsPerRevision = 3;
+    private const int StepsPerRevision = (int)CalendarSeat.Left + 1;
 
     public static ValueTask<ParticipantCalendar?> BindAsync(HttpContext http)
     {
@@ -29,10 +29,9 @@ internal sealed record ParticipantCalendar(string? Code, Problem? Problem)
             "The code in the calendar address on a participant's private page. Her dates are cancelled while she has no place."
         );
 
-    /// <summary>A day that she attended stays.</summary>
+    /// <summary>Past days are cancelled too, or the calendar would tell to which of them she came.</summary>
     public static Occurrence CancelIfWithoutSeat(Occurrence occurrence, CalendarSeat seat) =>
-        seat.State is RegistrationState.Cancelled or RegistrationState.Waitlisted
-        && !seat.AttendedDays.Contains(occurrence.Day)
+        seat != CalendarSeat.Seated
             ? occurrence with
             {
                 State = OccurrenceState.Cancelled,
@@ -40,17 +39,12 @@ internal sealed record ParticipantCalendar(string? Code, Problem? Problem)
             }
             : occurrence;
 
-    /// <summary>Rises when she gets a place and when she gives it up, although the activity stays the same.</summary>
-    public static int SequenceOf(ActivityView activity, CalendarSeat seat)
-    {
-        var step = seat.State switch
-        {
-            RegistrationState.Waitlisted => 0,
-            RegistrationState.Cancelled => 2,
-            _ => 1,
-        };
-        return (activity.Revision * StepsPerRevision) + step;
-    }
+    /// <summary>
+    /// Rises when she gets a place and when she gives it up, although the activity stays the same. Her entries have the
+    /// UIDs of the shared calendar, and replace its entries because their numbers are higher.
+    /// </summary>
+    public static int SequenceOf(ActivityView activity, CalendarSeat seat) =>
+        (activity.Revision * StepsPerRevision) + (int)seat;
 
     /// <summary>Calendars refresh themselves from the address in the file.</summary>
     public string AddCodeTo(string url) => $"{url}{(url.Contains('?') ? '&' : '?')}{Parameter}={Code}";

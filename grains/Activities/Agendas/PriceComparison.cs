@@ -6,6 +6,8 @@ namespace NetworkBackend.Agendas;
 /// <summary>Compares prices as staff write them, such as "150 kr, 50 kr for medlemmer". Pure.</summary>
 internal static partial class PriceComparison
 {
+    private const string Number = @"(?<kroner>[0-9]{1,3}[\s.,][0-9]{3}|[0-9]{1,6})([.,][0-9]{2})?(?![0-9])";
+
     /// <summary>True if one of the amounts has risen, or if a new one is above all the earlier ones.</summary>
     public static bool IsHigher(string? before, string? after)
     {
@@ -24,7 +26,10 @@ internal static partial class PriceComparison
             select long.Parse(digits, CultureInfo.InvariantCulture),
         ];
 
-    /// <summary>Whole kroner, such as 900 or 1 500. A longer row of digits is an account or a telephone number.</summary>
-    [GeneratedRegex(@"(?<![0-9])(?<kroner>[0-9]{1,3}[\s.,][0-9]{3}|[0-9]{1,5})([.,][0-9]{2})?(?![0-9])")]
+    /// <summary>A number at the start or beside the currency. Others are ages, dates or numbers to pay to.</summary>
+    [GeneratedRegex(
+        $@"(?<![0-9])((?<=(^|\bkr\.?|\bnok)\s*){Number}|{Number}(?=\s*(kr|nok|[,.]-)))",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex AmountPattern();
 }

@@ -71,6 +71,14 @@ internal static class ScheduleComparison
             CancelledOrPostponedState(before) == CancelledOrPostponedState(after)
                 ? ScheduleAspects.None
                 : ScheduleAspects.State;
+        var isStillToCome =
+            after.View.State == ActivityState.Postponed
+            || (after.View.State != ActivityState.Cancelled && later.Length > 0);
+        if (isStillToCome && PriceComparison.IsHigher(PriceOf(before), PriceOf(after)))
+        {
+            aspects |= ScheduleAspects.Price;
+        }
+
         if (CancelledOrPostponedState(after) is not null || earlier.Length + later.Length == 0)
         {
             return aspects;
@@ -91,14 +99,12 @@ internal static class ScheduleComparison
             aspects |= ScheduleAspects.Format;
         }
 
-        if (PriceComparison.IsHigher(before.View.Profile.Price, after.View.Profile.Price))
-        {
-            aspects |= ScheduleAspects.Price;
-        }
-
         var hasOtherVenue = !isPlaceCorrection && before.DisplayedPlace.Venue != after.DisplayedPlace.Venue;
         return hasOtherVenue || HasOtherVenue(before, after) ? aspects | ScheduleAspects.Place : aspects;
     }
+
+    private static string? PriceOf(PlacedActivity activity) =>
+        activity.View.Profile.Price ?? activity.LinkedOffering?.Facts.Price;
 
     private static Occurrence[] UpcomingOccurrences(PlacedActivity activity, DateTimeOffset now) =>
         [.. ActivityOccurrences.Of(activity, now).Where(it => it.Ends > now)];

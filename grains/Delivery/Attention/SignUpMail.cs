@@ -439,9 +439,12 @@ internal static class SignUpMail
             yield return line;
         }
 
-        if (isExpected && schedule.NextOrLastOccurrence.Price() is { } price)
+        var isPriceHigher = schedule.UnmailedChanges.Aspects.HasFlag(ScheduleAspects.Price);
+        var isPriceNews = isPriceHigher && activity.State == ActivityState.Postponed;
+        if ((isExpected || isPriceNews) && schedule.NextOrLastOccurrence.Price() is { } price)
         {
-            yield return $"{say["Pris", "Price"]}: {price}";
+            var remark = isPriceHigher ? say[" (høyere enn før)", " (høgare enn før)", " (higher than before)"] : "";
+            yield return $"{say["Pris", "Price"]}: {price}{remark}";
         }
 
         // Not among the first lines: it can name the centre.

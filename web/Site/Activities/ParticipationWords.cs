@@ -45,9 +45,12 @@ internal static class ParticipationWords
                 return null;
             }
 
-            return $"{days.Length} {words["ganger. Første gang", "gonger. Første gong", "sessions. The first is on"]} "
-                + $"{NorwegianDates.FormatDateTimeRange(days[0].Starts, days[0].Ends, words, now)}, "
-                + $"{words["siste gang", "siste gong", "the last on"]} {NorwegianDates.FormatDate(days[^1].Ends - ActivityView.Night, words, now)}";
+            var first = NorwegianDates.FormatDateTimeRange(days[0].Starts, days[0].Ends, words, now);
+            var last = NorwegianDates.FormatDate(days[^1].Ends - ActivityView.Night, words, now);
+            return words[
+                $"{days.Length} ganger. Første gang {first}, siste gang {last}",
+                $"{days.Length} gonger. Første gong {first}, siste gong {last}",
+                $"{days.Length} sessions. The first is on {first}, the last on {last}"];
 
             static int Nights(DateTimeOffset from, DateTimeOffset to) =>
                 (NorwegianDates.ToLocal(to).Date - NorwegianDates.ToLocal(from).Date).Days;

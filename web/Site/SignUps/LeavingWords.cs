@@ -27,6 +27,10 @@ internal static class LeavingWords
             $"Vi sender en ny lenke til {address}.",
             $"Vi sender ei ny lenke til {address}.",
             $"We will send a new link to {address}."];
+        public string CalendarKeepsWorking => words[
+            "Kalenderadressen din virker som før, og viser om du har plass.",
+            "Kalenderadressa di verkar som før, og viser om du har plass.",
+            "Your calendar address keeps working, and shows whether you have a place."];
         public string NewLinkGoesByMail => words[
             "Vi sender en ny lenke til e-postadressen i påmeldingen.",
             "Vi sender ei ny lenke til e-postadressa i påmeldinga.",

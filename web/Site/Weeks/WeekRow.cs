@@ -50,6 +50,16 @@ public sealed record WeekRow(Occurrence Occurrence, DayEntry Entry, DateOnly Day
         {
             Remark = words.DescribeChangesAndNote(occurrence)?.TrimEnd('.'),
         };
+        if (occurrence.MovedTo() is { } newStart)
+        {
+            var newDay = NorwegianDates.FormatDate(newStart, words, at.Now);
+            return row with
+            {
+                Cancellation = words["Flyttet", "Flytta", "Moved"],
+                Details = words[$"Ny dag er {newDay}", $"Ny dag er {newDay}", $"The new date is {newDay}"],
+            };
+        }
+
         if (occurrence.IsCancelled)
         {
             var next = resumption is null

@@ -47,8 +47,15 @@ public interface IActivityPrivateLinks : IGrainWithStringKey
     Task<Outcome<CalendarSeat>> ReadCalendarSeat(string code, CancellationToken cancellation);
 }
 
-/// <summary>All that a participant's calendar address tells about her.</summary>
-/// <param name="State">The state of her registration.</param>
-/// <param name="AttendedDays">The days of a course to which she came.</param>
-[GenerateSerializer, Immutable, Alias("calendar-seat")]
-public sealed partial record CalendarSeat(RegistrationState State, ImmutableArray<DateOnly> AttendedDays);
+/// <summary>All that a participant's calendar address tells about her, in the order in which it usually changes.</summary>
+public enum CalendarSeat
+{
+    /// <summary>She is on the waiting list.</summary>
+    Waiting,
+
+    /// <summary>She has a seat, whether or not she has come.</summary>
+    Seated,
+
+    /// <summary>Her registration has ended.</summary>
+    Left,
+}

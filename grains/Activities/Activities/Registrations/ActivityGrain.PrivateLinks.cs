@@ -30,11 +30,17 @@ internal sealed partial class ActivityGrain : IActivityPrivateLinks
     public async Task<Outcome<CalendarSeat>> ReadCalendarSeat(string code, CancellationToken cancellation)
     {
         var seats = (await LoadCurrent(cancellation))?.State.Seats;
-        if (seats?.All.Values.FirstOrDefault(it => registrants.LinkCodes.CalendarCode(it.Id) == code) is not { } own)
+        var own = seats?.All.Values.FirstOrDefault(it => registrants.LinkCodes.CalendarCode(it.Id) == code);
+        if (own is null)
         {
             return ActivityRefusals.NotFound;
         }
 
-        return new CalendarSeat(own.State, own.Days ?? []);
+        if (own.IsShownAsSeated)
+        {
+            return CalendarSeat.Seated;
+        }
+
+        return own.State == RegistrationState.Cancelled ? CalendarSeat.Left : CalendarSeat.Waiting;
     }
 }

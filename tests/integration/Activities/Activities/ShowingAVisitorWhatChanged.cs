@@ -66,6 +66,22 @@ public class ShowingAVisitorWhatChanged(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task a_price_that_rises_during_a_postponement_is_mailed()
+    {
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
+        var address = gateway.Mailbox("liv");
+        using var liv = await gateway.SignUp(path, "Liv", address);
+        await gateway.WaitForMail(address);
+        await editor.Post($"{path}/shape", new { to = "postponed", reason = "Sykdom" }, IfMatch.Any).IsStatus(200);
+        await gateway.WaitForMail(address, 2);
+
+        await editor.Patch(path, new { price = "900 kr" }, IfMatch.Any).IsStatus(200);
+
+        var mail = await gateway.WaitForMail(address, 3);
+        Assert.Contains("Pris: 900 kr (høyere enn før)", mail.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task her_calendar_is_cancelled_when_she_leaves_and_no_other_is()
     {
         var (_, _, path) = await RegisteringByName.Open(gateway, 5);
