@@ -5,7 +5,6 @@ using NetworkBackend.Search;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Search;
-using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
 

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Logging;
-using NetworkBackend.FollowedCalendars;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Calendars;
 using Orleans.Concurrency;

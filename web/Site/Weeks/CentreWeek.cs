@@ -1,6 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Agendas;
 using NetworkBackend.OpenDoors;
+using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.OpenDoors;

@@ -362,7 +362,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     private static DateOnly? ParseCountableDay(string? text, DeskRequest request)
     {
         var today = request.Context.Site.Today;
-        return HoursForm.ParseDate(text) is { } day && day <= today && new VisitTally(day).IsRecentOn(today)
+        return HoursForm.ParseDate(text ?? "") is { } day && day <= today && new VisitTally(day).IsRecentOn(today)
             ? day
             : null;
     }

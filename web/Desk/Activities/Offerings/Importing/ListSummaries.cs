@@ -132,7 +132,7 @@ internal sealed class ListSummaries(DeskContext at)
         };
     }
 
-    private PreviewChange DescribeActivityChange(ListMatch match, WantedActivity wanted, ProgrammeField field)
+    private static PreviewChange DescribeActivityChange(ListMatch match, WantedActivity wanted, ProgrammeField field)
     {
         var stored = match.Activity!.Profile;
         return field switch
