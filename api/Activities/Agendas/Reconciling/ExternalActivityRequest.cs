@@ -3,7 +3,6 @@ using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Activities;
 using NetworkBackend.Api.Http.Bodies;
-using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 

@@ -100,7 +100,7 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
             let starts = row.QuerySelector("time")!.GetAttribute("datetime")
             where string.CompareOrdinal(starts, begins) >= 0
             let said = row.QuerySelector("b")?.TextContent
-                ?? row.QuerySelectorAll("p").LastOrDefault()?.TextContent.Split(". ")[^1]
+                ?? row.QuerySelector("p:last-of-type")?.TextContent.Split(". ")[^1]
             select $"{starts} {row.QuerySelector("a")!.GetAttribute("href")} {StateOf(said)}";
 
         // What lasts several days stands under each of them.

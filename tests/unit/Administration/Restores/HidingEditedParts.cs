@@ -1,6 +1,5 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Pages;
-using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Consultations.Example;
