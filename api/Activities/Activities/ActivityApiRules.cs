@@ -111,7 +111,7 @@ internal static class ActivityApiRules
             **Notifications.** If the time, place, format or state of one of a participant's upcoming dates changes,
             or an amount in `price` rises, the participant gets an e-mail, and their private page points out the
             change. That also holds if a date changes because of the host centre, or of the weekly offering that the
-            activity belongs to. The other organisers get a notice about each such change, and about a new title.
+            activity belongs to. The other organisers get a notice about a changed date, and about a new title.
             """
         );
 

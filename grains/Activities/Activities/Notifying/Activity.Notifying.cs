@@ -240,7 +240,8 @@ internal sealed partial record Activity
         var aspects = difference.Aspects;
         var isReshaped = events.Any(it => it is ActivityReshaped);
         List<ActivityEvent> notices = [];
-        if (aspects != ScheduleAspects.None && !isReshaped)
+        var changesSchedule = (aspects & ~ScheduleAspects.Price) != ScheduleAspects.None;
+        if (changesSchedule && !isReshaped)
         {
             notices.Add(
                 new ScheduleChanged(
