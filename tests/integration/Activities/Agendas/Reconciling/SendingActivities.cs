@@ -113,6 +113,18 @@ public sealed class SendingActivities(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task an_empty_programme_makes_a_course_one_evening()
+    {
+        await Send(Course(5, 12, 19)).IsStatus(200);
+
+        await Send("""{ "programme": [] }""").IsStatus(200);
+
+        var activity = await Read();
+        Assert.Equal(0, activity.Json.GetProperty("programme").GetArrayLength());
+        Assert.StartsWith("2099-05-05", activity.Text("ends"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task a_full_sign_up_elsewhere_invites_nobody_until_it_has_seats_again()
     {
         const string Elsewhere = """ "capacity": null, "signUpUrl": "https://booking.example/17" """;
