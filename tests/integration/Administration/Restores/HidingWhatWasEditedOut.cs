@@ -112,6 +112,25 @@ public class HidingWhatWasEditedOut
         Assert.DoesNotContain(Name, await server.ReadText(update), StringComparison.Ordinal);
     }
 
+    [Theory, OnDatabases]
+    public async Task the_task_lists_the_hidden_text_of_a_withdrawn_update_that_its_mirror_can_bring_back(
+        DatabaseKind kind
+    )
+    {
+        await using var server = await RestartedServer.Start(kind);
+        var owner = await server.Gateway.CreateCentre();
+        var post = $"/v1/external-updates/{owner}/tur";
+        await server.Do("PUT", post, new { texts = ExampleItems.InBokmal("Tur", $"{Name} forteller.") });
+        await server.BackUp();
+        await server.Do("PUT", post, new { texts = ExampleItems.InBokmal("Tur", "En deltaker forteller.") });
+        await server.Do("DELETE", post);
+
+        await server.Restore();
+
+        var notes = await server.Service<IGrainFactory>().Restores.Notes(Caller.System, new(owner), "nb", default);
+        Assert.Single(notes, it => it.Hidden?.Part.Text == $"{Name} forteller.");
+    }
+
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_upgrade_after_a_rollback_repeats_skipped_lines_of_unchanged_items_only(DatabaseKind kind)
     {
