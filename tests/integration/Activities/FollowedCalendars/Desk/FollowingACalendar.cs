@@ -217,6 +217,26 @@ public sealed class FollowingACalendar(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact, Trait("Size", "rest")]
+    public async Task a_group_that_withholds_its_address_follows_without_the_calendars_place()
+    {
+        var group = new
+        {
+            owner = _desk.Centre,
+            kind = "open-group",
+            texts = ExampleItems.InBokmal("Turgruppe", "Vi går."),
+            town = "Elverum",
+            access = "contact-first",
+            publish = true,
+        };
+        await gateway.Operator.Post("/v1/offerings", group).IsStatus(201);
+
+        await _desk.FollowAll(Walk.Weekly(until: Monday).At("Skjulestedsveien 1"));
+
+        Assert.Equal(["Turgruppe 0 11 on"], await _desk.ReadAgenda());
+        Assert.Empty(await _desk.FindTablesWith("Skjulestedsveien"));
+    }
+
+    [Fact, Trait("Size", "rest")]
     public async Task a_split_series_stays_one_group()
     {
         await _desk.FollowAll(Walk.Weekly());
