@@ -25,12 +25,14 @@ public sealed class FollowingSourceTasks(RunningGateway gateway) : NewsFromSourc
 
         Serve(Feed(Item("tur#comment-1", "Av: Tordis", "Takk for sist.")), "/comments");
         await PollSource(await RegisterSource(feed: null, "/comments"));
+
+        // The next source ends up silent too.
+        await follower.Follow(Centre, WaitingTypes.Silent, "Saken nr17");
         await LoseAPostBeforeItsNumberIsKnown();
 
         await follower.Follow(Centre, WaitingTypes.OnlyComments, "kommentarer fra lesere");
         await follower.Follow(Centre, WaitingTypes.MissingPosts, "Min vei");
         await follower.Follow(Centre, WaitingTypes.HeldItem, "levende musikk");
-        await follower.Follow(Centre, WaitingTypes.Silent, "Saken nr17");
         await follower.Follow(Centre, WaitingTypes.Stopped, "borte for godt");
         await follower.Follow(Centre, WaitingTypes.Failing, "Kan ikke leses");
         follower.AssertAllFollowed("source");
