@@ -52,6 +52,7 @@ internal static class ApiReference
                 ["pass"] = "\"key-k3v9x2m7q4w8.q4w8k3v9x2m7\"",
                 ["replaces"] = "\"fil-k3v9x2m7q4w8\"",
                 ["alt"] = "\"Fem mennesker rundt et bål\"",
+                ["participant"] = "\"3f9a61c07be24d58a1c97e05b6d2f843\"",
                 ["place"] = "\"Elverum\"",
                 ["county"] = "\"Innlandet\"",
                 ["externalId"] = "\"post-17\"",

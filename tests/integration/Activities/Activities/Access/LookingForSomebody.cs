@@ -202,7 +202,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
     /// <summary>Ids, names that the gateway numbers, codes and times.</summary>
     /// <remarks>A page's text can have no space between a month and «kl.».</remarks>
     [GeneratedRegex(
-        @"\b(act|reg)-[a-z0-9]+|\b[a-z]+-\d+|[0-9a-f]{40}|\d{4}-\d\d-\d\dT[\d:.]+|\d+\.\d+\.\d{4}|\d+\. [a-zæøå]+?(?=kl\.|\b)|kl\. [\d.–]+"
+        @"\b(act|reg)-[a-z0-9]+|\b[a-z]+-\d+|[0-9a-f]{40}|(?<=participant=)[0-9a-f]{32}|\d{4}-\d\d-\d\dT[\d:.]+|\d+\.\d+\.\d{4}|\d+\. [a-zæøå]+?(?=kl\.|\b)|kl\. [\d.–]+"
     )]
     private static partial Regex OfOneWorld();
 }

@@ -186,7 +186,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     /// <summary>A colleague's edit, personal data and a mistake each lead back to the form.</summary>
     private async Task MeetFormQuestions(string button, params (string, object?)[] typed)
     {
-        await gateway.Operator.Patch(Api, new { price = "Gratis" }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Patch(Api, new { price = "100 kroner" }, IfMatch.Any).IsStatus(200);
         await _staff.Press(button, [("pris", "50 kroner"), ("om", Sensitive), .. typed]);
         Assert.NotNull(_staff.Page.QuerySelector("[name=velg-pris]"));
         await PressMain();
@@ -250,7 +250,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     private async Task PublishCourse()
     {
         _partner = await gateway.CreateCentre();
-        await Publish(("tittel", "Malekurs"), ("fra", "2099-01-19T18:00"), ("ganger", "3"));
+        await Publish(("tittel", "Malekurs"), ("fra", "2099-01-19T18:00"), ("ganger", "3"), ("pris", "200 kroner"));
         var together = new { organisers = new[] { _partner }, location = new { kind = "house", centre = _partner } };
         await gateway.Operator.Patch(Api, together, IfMatch.Any).IsStatus(200);
         await gateway.Operator.Post($"{Api}/organisers/{_partner}/accept", null).IsStatus(200);
