@@ -74,13 +74,15 @@ internal static class SelectionParameters
             "radius" => new(
                 name,
                 $"Kilometres around `place`, as the crow flies, from 1 to {SelectionReader.MaxRadius}. Default: 60.",
-                typeof(int)
+                typeof(int),
+                Maximum: SelectionReader.MaxRadius
             ),
             "days" => new(
                 name,
                 $"Instead of `to`: so many days from today or from `from`, at most {SelectionReader.MaxDays}. "
                     + "Feeds then list every date, 100 to a page, and not only the next of each item.",
-                typeof(int)
+                typeof(int),
+                Maximum: SelectionReader.MaxDays
             ),
             "county" => TextParameter(
                 name,

@@ -24,9 +24,10 @@ public class KeepingToTheLimits(RunningGateway gateway)
         foreach (var (method, path, parameter) in all)
         {
             var name = parameter.GetProperty("name").GetString()!;
+            var companion = name == "radius" ? "&place=Hamar" : "";
             foreach (var (value, isAllowed) in Values(parameter.GetProperty("schema")))
             {
-                var reply = await gateway.Operator.Send(method, $"{path}?{name}={value}", null);
+                var reply = await gateway.Operator.Send(method, $"{path}?{name}={value}{companion}", null);
                 if (isAllowed ? IsNamed(reply, name) : reply.Status != 400)
                 {
                     var sent = value.Length < 20 ? value : $"{value.Length} characters";

@@ -4,6 +4,7 @@ using NetworkBackend.Audit;
 using NetworkBackend.Changes;
 using NetworkBackend.Feeds;
 using NetworkBackend.Monitoring;
+using NetworkBackend.Networks;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
@@ -295,6 +296,7 @@ public sealed class WhatListsRead
                 && type != typeof(ITagQueries) // from memory
                 && type != typeof(IStatusQueries) // no list
                 && type != typeof(ISmsQueries) // no list
+                && type != typeof(ISignsOfLifeQueries) // a row for every centre, by design
             select type.Name
         );
 }
