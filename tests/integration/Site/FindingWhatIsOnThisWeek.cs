@@ -137,7 +137,8 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     [Fact]
     public async Task week_links_lead_forward_and_back_and_an_invalid_week_shows_the_current_week()
     {
-        var next = (await Page("/tilbud?sted=Hamar")).QuerySelector("a[rel~=next]")!.GetAttribute("href")!;
+        // Other tests can fill the week beyond one page, whose link to its rest is then the next one.
+        var next = (await Page("/tilbud?sted=Hamar")).QuerySelector(".head .choices a")!.GetAttribute("href")!;
         Assert.Equal(
             $"/tilbud?sted=Hamar&uke={PageQuery.FormatWeekStart(DateOnly.FromDateTime(Tomorrow.AddDays(6)))}",
             next

@@ -62,7 +62,7 @@ internal sealed partial class StoryReaders(RunningGateway gateway, string stem, 
     }
 
     // A document holds its ids, so its compressed size differs too.
-    [GeneratedRegex(@"\b(upd|act|con)-[a-z0-9-]{10,}|\b[0-9a-f]{40,}\b|\d+\skB")]
+    [GeneratedRegex(@"\b(upd|act|con)-[a-z0-9-]{10,}|\b[0-9a-f]{32,}\b|\d+\skB")]
     private static partial Regex Ids();
 
     [GeneratedRegex(@"\s+")]
