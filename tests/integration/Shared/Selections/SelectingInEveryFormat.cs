@@ -160,7 +160,8 @@ public sealed partial class SelectingInEveryFormat
     /// <summary>No selection, then each parameter alone, then several at once.</summary>
     private async Task Compare(PublicList list, string[] kinds, DateOnly since)
     {
-        var names = list.Rules.Parameters;
+        // These two hold only with or without another parameter. SharingTheWeek tests them.
+        var names = list.Rules.Parameters.RemoveAll(it => it is "radius" or "days");
         var mixed = Enumerable
             .Range(0, Trials.Size(4, 60, 300))
             .Select(_ => names.Where(_ => _random.Next(6) == 0).ToArray());
