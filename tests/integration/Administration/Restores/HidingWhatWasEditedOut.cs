@@ -19,6 +19,7 @@ public class HidingWhatWasEditedOut
     {
         await using var server = await RestartedServer.Start(kind);
         var owner = await server.Gateway.CreateCentre();
+        OrganisationId other = new(await server.Gateway.CreateCentre());
         NamedItems items = new(server, owner);
         await items.Create();
         var page = await WritePage(server, owner, $"Styret er {Name} og Per.");
@@ -49,7 +50,7 @@ public class HidingWhatWasEditedOut
         await AssertShown(server, $"/v1/centres/{owner}", "Gamle Huset", "62 00 00 00", "Gamleveien 1");
         await AssertShown(server, items.Activity, "Fagdag", "Hamar", "Storsalen", "Spør oss om prisen");
         Assert.Contains("kari", await server.ReadText($"{items.Activity}/registrations"), StringComparison.Ordinal);
-        await AssertOnlyOwnEditorsSeeHiddenParts(server, owner);
+        await AssertOnlyOwnEditorsSeeHiddenParts(server, owner, other);
 
         using var editor = await Visitor.SignInAt(server.Gateway, owner);
         editor.Shows(Heading);
@@ -178,7 +179,11 @@ public class HidingWhatWasEditedOut
         Assert.Equal(events, await CountEventsOfUpdates(server));
     }
 
-    private static async Task AssertOnlyOwnEditorsSeeHiddenParts(RestartedServer server, string owner)
+    private static async Task AssertOnlyOwnEditorsSeeHiddenParts(
+        RestartedServer server,
+        string owner,
+        OrganisationId other
+    )
     {
         var restores = server.Service<IGrainFactory>().Restores;
         var notes = await restores.Notes(TestCaller.Editor(new(owner)), new(owner), "nb", default);
@@ -186,7 +191,6 @@ public class HidingWhatWasEditedOut
         var reader = TestCaller.Reader(new(owner));
         Assert.All(await restores.Notes(reader, new(owner), "nb", default), it => Assert.Null(it.Hidden));
 
-        OrganisationId other = new(await server.Gateway.CreateCentre());
         Command byReader = new(reader, "reader", Fingerprint: "");
         Command byOther = new(TestCaller.Editor(other), "other", Fingerprint: "");
         Assert.NotNull(await restores.ShowAgain(byReader, new(owner), hidden.Id, correctedText: null, default));
