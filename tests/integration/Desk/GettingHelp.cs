@@ -26,7 +26,7 @@ public class GettingHelp(RunningGateway gateway)
             menu.AddRange(leader.Page.QuerySelectorAll(".subpages a:not([href$='/evaluer'], [href$='/hjelpeord'])"));
         }
 
-        Assert.Equal(13, menu.Count);
+        Assert.Equal(14, menu.Count);
         foreach (var entry in menu)
         {
             await leader.Open(entry.GetAttribute("href")!);
