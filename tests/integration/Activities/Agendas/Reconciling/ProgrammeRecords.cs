@@ -39,6 +39,20 @@ internal sealed class ProgrammeRecords(RunningGateway gateway, string centre)
         return counts.ToDictionary();
     }
 
+    /// <summary>Other tests of the same server read the first page of what is on near Hamar.</summary>
+    public async Task EndOfferings()
+    {
+        var ids = await Rows.Query(
+            $"SELECT id FROM offering_row WHERE owner = {centre} AND state = 'Published'",
+            row => row.Text("id"),
+            default
+        );
+        foreach (var id in ids)
+        {
+            await gateway.Operator.Post($"/v1/offerings/{id}/end", null).IsStatus(200);
+        }
+    }
+
     /// <summary>The dates that are not cancelled, in the public agenda.</summary>
     public async Task<AgendaDate[]> ReadAgenda(DateOnly first, DateOnly last)
     {

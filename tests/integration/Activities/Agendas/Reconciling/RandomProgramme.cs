@@ -41,6 +41,8 @@ internal sealed class RandomProgramme(RunningGateway gateway, string centre, IPr
             await ActAsStaffAndParticipants(agenda);
             agenda = await _records.ReadAgenda(_firstDay, Days.Last());
         }
+
+        await _records.EndOfferings();
     }
 
     private async Task<AgendaDate[]> SendAndCheck(AgendaDate[] before, string trial)

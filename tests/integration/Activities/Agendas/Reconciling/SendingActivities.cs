@@ -30,7 +30,7 @@ public sealed class SendingActivities(RunningGateway gateway) : IAsyncLifetime
         _path = (await Send().IsStatus(201)).Header("Location")!;
     }
 
-    public Task DisposeAsync() => Task.CompletedTask;
+    public Task DisposeAsync() => Records.EndOfferings();
 
     [Fact]
     public async Task only_a_request_for_it_announces_an_activity()

@@ -30,7 +30,7 @@ public sealed class SendingOfferings(RunningGateway gateway) : IAsyncLifetime
         _path = (await Send().IsStatus(201)).Header("Location")!;
     }
 
-    public Task DisposeAsync() => Task.CompletedTask;
+    public Task DisposeAsync() => new ProgrammeRecords(gateway, _centre).EndOfferings();
 
     [Fact]
     public async Task an_edit_by_staff_stays_until_the_program_changes_that_field()

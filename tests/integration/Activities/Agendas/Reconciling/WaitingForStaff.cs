@@ -32,7 +32,7 @@ public sealed class WaitingForStaff(RunningGateway gateway) : IAsyncLifetime
 
     public async Task InitializeAsync() => _centre = new(await gateway.CreateCentre());
 
-    public Task DisposeAsync() => Task.CompletedTask;
+    public Task DisposeAsync() => new ProgrammeRecords(gateway, _centre.Value).EndOfferings();
 
     [Fact]
     public async Task a_list_changes_only_ticked_fields_and_tells_an_edit_by_staff_from_its_own_change()
