@@ -15,6 +15,7 @@ const dispensable = {
   'css.at-rules.container': 'a media query does the same for zoom',
   'css.at-rules.media.forced-colors': 'only Windows forces colours',
   'css.at-rules.page': 'the printer chooses the margins',
+  'css.properties.box-decoration-break': 'the prefixed property applies',
   'css.properties.container-type': 'as for @container',
   'css.properties.cursor': 'a phone has no pointer',
   'css.properties.field-sizing': 'the field scrolls',
