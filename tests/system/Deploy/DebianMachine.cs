@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Tests.Start;
@@ -130,20 +129,21 @@ public sealed class DebianMachine : IAsyncLifetime
     /// <summary>Stops all services and boots again. Files and mounts stay, because a container cannot mount them again.</summary>
     public async Task Reboot()
     {
-        const string Count = "systemctl show --value -p SoftRebootsCount";
-        var next = int.Parse(await Do(Count), CultureInfo.InvariantCulture) + 1;
         await Run(
             """
-            mkdir -p /etc/systemd/system/mount.d
-            printf '[Unit]\nDefaultDependencies=no\n' >/etc/systemd/system/mount.d/keep.conf
+            cd /etc/systemd/system
+            mkdir -p mount.d
+            printf '%s\n' '[Unit]' DefaultDependencies=no >mount.d/keep.conf
+            printf '%s\n' '[Unit]' After=network-backend.service '[Service]' 'ExecStart=touch /run/booted' >booted.service
+            systemctl add-wants multi-user.target booted.service
             systemctl disable nginx caddy
-            systemctl daemon-reload
+            rm -f /run/booted
             systemctl soft-reboot
             """
         );
-        await Waiting.Until(async () =>
-            (await Run($"test $({Count}) = {next}\nsystemctl is-active multi-user.target")).Code == 0
-        );
+
+        // A command that enters the container meanwhile is stopped with everything else, and then holds up the boot.
+        await Waiting.Until(() => File.Exists($"/proc/{_first}/root/run/booted"));
     }
 
     /// <summary>Fills a folder as unpacking the archive does.</summary>
