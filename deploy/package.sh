@@ -165,10 +165,11 @@ find_newest_release() {
     { echo "This clone lacks the commit of release $version. Run: git fetch --unshallow" >&2; exit 1; }
 }
 
-# Prints a version's notes. Links into the manual would lead nowhere, so they become text: release_notes PAGE
+# Prints a version's news and the upgrade steps. Links into the manual would lead nowhere, so they become text: release_notes PAGE
 release_notes() {
   echo "# Recovery network backend $version"
-  awk -v heading="## $version" '/^## / { in_part = $0 == heading; next } in_part' "$1" | sed -E 's|\[([^]]+)\]\([^):]+\)|\1|g'
+  awk -v news="## $version" '/^## / { in_part = $0 == news || $0 == "## Upgrade steps" } in_part && $0 != news' "$1" |
+    sed -E 's|\[([^]]+)\]\([^):]+\)|\1|g'
 }
 
 # The release's own script builds it, so that the package has that release's scripts and manual.

@@ -9,9 +9,9 @@
 # deploy/test.sh --long. Then run deploy/run.sh, deploy/test.sh and dotnet build with only the oldest supported SDK
 # installed, which global.json names. That SDK's compiler rejects some code that later compilers accept.
 #
-# Write the release notes in docs/releases.md. Say what is new, and what users must do when they upgrade. Begin them with
-# the line "This version is not released yet.", which this script removes. The page keeps two versions: move the upgrade
-# steps of the one before them to docs/earlier-releases.md, with one line about what was new.
+# In docs/releases.md, replace the last release's news with this one's, under "## VERSION". Begin them with the line
+# "This version is not released yet.", which this script removes. Add what users must do to the page's upgrade steps,
+# and delete the steps that the new ones make needless.
 #
 # If the pages have changed, retake the README's pictures with bash deploy/pictures.sh.
 #
@@ -23,18 +23,16 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 unreleased='^This version is not released yet\.'
 
-# Prints the notes of a version, from the page that has them: notes_of 0.4.0
+# Prints the notes of a version as a commit has them; nothing if it has no such page: notes_of 0.4.0 COMMIT
 notes_of() {
-  awk -v heading="## $1" '/^## / || FNR == 1 { in_part = $0 == heading; next } in_part' docs/releases.md docs/earlier-releases.md
+  git cat-file -e "$2:docs/releases.md" 2>/dev/null || return 0
+  git show "$2:docs/releases.md" | awk -v heading="## $1" '/^## / { in_part = $0 == heading; next } in_part'
 }
 
 # Sets an annotated tag at a commit: tag 0.4.0 COMMIT
 tag() {
-  local notes
   if git rev-parse -q --verify "refs/tags/v$1" >/dev/null; then return; fi
-  notes=$(notes_of "$1")
-  [ -n "$notes" ] || { echo "$1 has no notes: write them in docs/earlier-releases.md under \"## $1\"." >&2; exit 1; }
-  printf '%s\n\n%s\n' "$1" "$notes" | git tag -a "v$1" --cleanup=whitespace -F - "$2"
+  printf '%s\n\n%s\n' "$1" "$(notes_of "$1" "$2")" | git tag -a "v$1" --cleanup=whitespace -F - "$2"
   echo "v$1 is set at $2"
 }
 
@@ -59,7 +57,7 @@ if [ "$next" = "$version" ] || [ "$(printf '%s\n' "$version" "$next" | sort -V |
   exit 2
 fi
 [ -z "$(git status --porcelain -- ':!tests/Releases')" ] || { echo "Commit or undo your changes first: git status" >&2; exit 1; }
-[ -n "$(notes_of "$version" | sed "/$unreleased/d")" ] || { echo "Write the notes first, in docs/releases.md under \"## $version\"." >&2; exit 1; }
+[ -n "$(notes_of "$version" HEAD | sed "/$unreleased/d")" ] || { echo "Write the notes first, in docs/releases.md under \"## $version\"." >&2; exit 1; }
 
 # The golden files: every later release has to read what this one writes. Tests look for releases before they run, so only a second run reads the new one.
 golden=(dotnet test tests/system --nologo --filter 'FullyQualifiedName~Tests.Releases&Size!=long')

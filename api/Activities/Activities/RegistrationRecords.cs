@@ -443,7 +443,7 @@ internal sealed record RegistrationResponse(
 /// <param name="Overnight">Whether the participant needs a bed.</param>
 /// <param name="Transport">What help the participant needs to get there.</param>
 /// <param name="LeftOver">
-/// Only for repeats from before release 0.6.0 that outlasted the first registration: who was named.
+/// The person who was named. Only an old repeat without a seat has it, after the first registration has ended.
 /// </param>
 /// <param name="Registration">
 /// Its id, if it has seats of its own or waits. Null for a repeat in an organiser's list, which has neither.

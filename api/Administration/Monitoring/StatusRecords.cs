@@ -8,8 +8,8 @@ namespace NetworkBackend.Api.Monitoring;
 /// Its IP address and its port for other silos. A single process has one too, but does not listen there.
 /// </param>
 /// <param name="State">Its state.</param>
-/// <param name="Version">The release that it runs; null for releases before 0.5.0.</param>
-/// <param name="Started">When its process started; null for releases before 0.5.0.</param>
+/// <param name="Version">The release that it runs; null if the silo does not report it.</param>
+/// <param name="Started">When its process started; null if the silo does not report it.</param>
 /// <param name="Grains">The number of grains in its memory; null unless it is active.</param>
 internal sealed record SiloResponse(
     string Address,

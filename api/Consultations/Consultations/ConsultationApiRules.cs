@@ -334,7 +334,7 @@ internal static class ConsultationApiRules
               `response.lead_changed` `response.signing` `response.reopened` `response.ready`
               `response.not_ready` `response.submitted` `response.outcome` `response.abandoned`: sent to the centres
               that take part in the joint response.
-            - `response.frozen`: only releases before 0.15.0 sent it.
+            - `response.frozen`: no longer sent, but old notices can have it.
             - `response.reminder` `response.findings_open` `response.signature_lapsed`: sent to the centres that still
               have to act on the joint response.
             - `activity.invited` `activity.accepted` `activity.declined` `activity.left` `activity.confirmed`

@@ -33,15 +33,15 @@ internal sealed record DocumentRecord
 /// <summary>The reminders of a joint response. The three stops of a timetable lock nothing any more.</summary>
 internal sealed record PlanRuleRecord
 {
-    /// <summary>Omit it, or send 0. A consultation from a release before 0.15.0 can have another value.</summary>
+    /// <summary>Omit it, or send 0. An old consultation with a timetable can have another value.</summary>
     [Range(0, 1000)]
     public int DraftFreezeDays { get; init; }
 
-    /// <summary>Omit it, or send 0. A consultation from a release before 0.15.0 can have another value.</summary>
+    /// <summary>Omit it, or send 0. An old consultation with a timetable can have another value.</summary>
     [Range(0, 1000)]
     public int CommentStopDays { get; init; }
 
-    /// <summary>Omit it, or send 0. A consultation from a release before 0.15.0 can have another value.</summary>
+    /// <summary>Omit it, or send 0. An old consultation with a timetable can have another value.</summary>
     [Range(0, 1000)]
     public int SignOffStopDays { get; init; }
 
@@ -224,7 +224,7 @@ internal sealed record PlanResponse(
 
 /// <summary>
 /// The numbers of days before the deadline when participants without a verdict are reminded. The other three numbers
-/// are 0, unless a release before 0.15.0 stored a timetable.
+/// are 0, except in an old consultation with a timetable.
 /// </summary>
 internal sealed record PlanRuleResponse(
     int DraftFreezeDays,

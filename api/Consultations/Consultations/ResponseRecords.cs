@@ -341,7 +341,7 @@ internal sealed record VerdictResponse(
 /// </param>
 /// <param name="Reason">The reason why it was last reopened or abandoned.</param>
 /// <param name="DeletedSections">The deleted sections, whose versions stay.</param>
-/// <param name="SignOffOver">True if it ended in a release before 0.15.0, after its sign-off was closed.</param>
+/// <param name="SignOffOver">True for an old response that ended after its sign-off was closed.</param>
 internal sealed record JointResponseResponse(
     ConsultationId Consultation,
     ResponseState State,
@@ -372,7 +372,7 @@ internal sealed record JointResponseResponse(
     public ImmutableArray<string> AllowedOperations { get; init; }
 
     /// <summary>
-    /// True, unless it ended under the timetable of a release before 0.15.0.
+    /// True, except for an old response that ended under a timetable.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LeadFinishes { get; init; }

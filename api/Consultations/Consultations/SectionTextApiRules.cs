@@ -9,8 +9,8 @@ internal static class SectionTextApiRules
             [ConsultationOperations.BeginResponse, ConsultationOperations.PutSection],
             """
             **Footnotes.** Write a footnote inside its sentence: `Half live alone.^[Annual report, page 14.]` The HTML
-            and Word exports number the notes. Only sections have footnotes, and versions from before 0.13.0 show `^[`
-            as text.
+            and Word exports number the notes. Only sections have footnotes. A version that was saved before the server
+            had footnotes shows `^[` as text.
             """
         );
 }

@@ -224,7 +224,7 @@ internal sealed record SubmissionResponse(
     public ImmutableArray<OrganisationId> Abstainers { get; init; }
 
     /// <summary>
-    /// True, unless it followed the timetable of a release before 0.15.0.
+    /// True, except for an old response that followed a timetable.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LeadFinishes { get; init; }

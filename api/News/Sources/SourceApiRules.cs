@@ -132,12 +132,12 @@ internal static class SourceApiRules
               still recognises it by its title, wording and date. If staff erased the post, only a hash of the text is left to
               compare, so the markup must be identical too.
 
-            One post can be stored as several updates (copies) if it was first imported without its URL, or before release
-            0.8.0. Lists then show the copy that staff have edited. If staff have edited none, lists show the copy from the
-            mirror, or else the copy from the WordPress import, or else the copy from a source. The other copies get the state
-            `merged`, and their URLs lead to the update that is shown. Erasing the post also erases its merged copies at once.
-            Copies that have not been merged are erased at the next run of the mirror or the WordPress import, unless staff have
-            edited them.
+            One post can be stored as several updates (copies) if it was first imported without its URL, or by an early
+            release. Lists then show the copy that staff have edited. If staff have edited none, lists show the copy from
+            the mirror, or else the copy from the WordPress import, or else the copy from a source. The other copies get
+            the state `merged`, and their URLs lead to the update that is shown. Erasing the post also erases its merged
+            copies at once. Copies that have not been merged are erased at the next run of the mirror or the WordPress
+            import, unless staff have edited them.
             """
         );
 

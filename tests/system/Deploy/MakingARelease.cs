@@ -45,7 +45,6 @@ public sealed class MakingARelease
                 ("deploy/kubernetes/silos.yaml", "image: network-backend:0.2.0\n"),
                 ("clients/typescript/package.json", """{ "version": "0.2.0" }"""),
                 ("docs/releases.md", notes),
-                ("docs/earlier-releases.md", "# Earlier releases\n\nOld data.\n\n## 0.1.0\n\n- Feeds.\n"),
                 ("tests/Releases/0.1.0/data", "then"),
                 ("bin/dotnet", "#!/bin/sh\nmkdir -p tests/Releases/0.2.0 && echo now >tests/Releases/0.2.0/data\n"),
                 ("deploy/release.sh", await File.ReadAllTextAsync(Path.Combine(DeploymentFile.Root, "release.sh"))),
@@ -67,15 +66,15 @@ public sealed class MakingARelease
     {
         await Prepare(
             "# Releases\n\n## 0.2.0\n\nThis version is not released yet.\n\n"
-                + "- Courses.\n\n### Upgrade\n\n- Stop first.\n\n## 0.1.0\n\n- Updates.\n"
+                + "- Courses.\n\n### For centres\n\n- Seats.\n\n## Upgrade steps\n\n- Stop first.\n"
         );
 
         Assert.StartsWith("0", await Run("bash", "deploy/release.sh", "0.3.0"), StringComparison.Ordinal);
 
         Assert.Equal("0 Begin 0.3.0\nRelease 0.2.0\nBegin", await Run("git", "log", "--format=%s"));
         var notes = await Run("git", "tag", "-l", "v0.2.0", "--format=%(contents)");
-        Assert.Contains("0.2.0\n\n- Courses.\n\n### Upgrade\n\n- Stop first.", notes, StringComparison.Ordinal);
-        Assert.DoesNotContain("- Updates.", notes, StringComparison.Ordinal);
+        Assert.Contains("0.2.0\n\n- Courses.\n\n### For centres\n\n- Seats.", notes, StringComparison.Ordinal);
+        Assert.DoesNotContain("- Stop first.", notes, StringComparison.Ordinal);
         Assert.Equal(await Run("git", "rev-parse", "v0.2.0^{commit}"), await Run("cat", "tests/Releases/0.2.0/commit"));
         Assert.Equal("0 now", await Run("git", "show", "v0.2.0:tests/Releases/0.2.0/data"));
         Assert.All(
@@ -110,19 +109,37 @@ public sealed class MakingARelease
     }
 
     [Fact]
-    public async Task the_release_script_also_tags_earlier_untagged_releases_with_the_notes_of_their_page()
+    public async Task the_release_script_also_tags_earlier_untagged_releases_with_the_notes_of_their_commit()
     {
-        await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n");
+        await Prepare("# Releases\n\n## 0.1.0\n\n- Feeds.\n");
         await File.WriteAllTextAsync(
             Path.Combine(_folder, "tests/Releases/0.1.0/commit"),
             (await Run("git", "rev-parse", "HEAD"))[2..]
         );
+        await File.WriteAllTextAsync(Path.Combine(_folder, "docs/releases.md"), "## 0.2.0\n\n- Courses.\n");
+        await Run("git", "commit", "-q", "-am", "Replace the news");
 
         await Run("bash", "deploy/release.sh", "0.3.0");
 
         Assert.Equal("0 v0.1.0\nv0.2.0", await Run("git", "tag"));
         Assert.Equal("0 0.1.0\n\n- Feeds.", await Run("git", "tag", "-l", "v0.1.0", "--format=%(contents)"));
         Assert.Equal("0 0.2.0\n\n- Courses.", await Run("git", "tag", "-l", "v0.2.0", "--format=%(contents)"));
+    }
+
+    [Fact]
+    public async Task a_release_whose_commit_has_no_release_page_is_tagged_with_its_number()
+    {
+        await Prepare("# Releases\n");
+        await Run("git", "rm", "-q", "docs/releases.md");
+        await Run("git", "commit", "-q", "-m", "Remove the page");
+        await File.WriteAllTextAsync(
+            Path.Combine(_folder, "tests/Releases/0.1.0/commit"),
+            (await Run("git", "rev-parse", "HEAD"))[2..]
+        );
+
+        await Run("bash", "deploy/release.sh", "--tags");
+
+        Assert.Equal("0 0.1.0", await Run("git", "tag", "-l", "v0.1.0", "--format=%(contents)"));
     }
 
     [ProgramFact("/usr/bin/dpkg-deb")]
@@ -142,7 +159,8 @@ public sealed class MakingARelease
                 sha256sum --check *.sha256 && cat *.deb *.md
                 """;
             Assert.EndsWith(
-                "0.2.0.deb: OK\n--deb <Version>0.2.0</Version>\n# Recovery network backend 0.2.0\n\n- Courses.",
+                "0.2.0.deb: OK\n--deb <Version>0.2.0</Version>\n# Recovery network backend 0.2.0\n\n- Courses."
+                    + "\n\n## Upgrade steps\n\n- Stop first.",
                 await Run("bash", "-ec", steps),
                 StringComparison.Ordinal
             );
@@ -165,7 +183,10 @@ public sealed class MakingARelease
     /// </summary>
     private async Task ReleaseWithStandInPackage()
     {
-        await Prepare("# Releases\n\n## 0.2.0\n\n- [Courses](concepts.md#glossary).\n\n## 0.1.0\n\n- Updates.\n");
+        await Prepare(
+            "# Releases\n\n## 0.2.0\n\n- [Courses](concepts.md#glossary).\n\n"
+                + "## Upgrade steps\n\n- Stop first.\n\n## Rollback\n\n- Restore.\n"
+        );
         var script = Path.Combine(_folder, "deploy/package.sh");
         await File.WriteAllTextAsync(
             script,
