@@ -53,6 +53,41 @@ async function save(browser, name, images, imageStyle = 'width: 100%') {
   await page.close();
 }
 
+/**
+ * Saves another organisation's page with the snippet of docs/partners/embed.md, in English and with fewer items.
+ * @param {Browser} browser
+ */
+async function saveEmbeddedLists(browser) {
+  const page = await browser.newPage({ viewport: { width: 900, height: 100 }, deviceScaleFactor: 1.5 });
+  await page.setContent(`<!doctype html><meta charset="utf-8"><style>
+    body {margin: 0; border: 1px solid #c9ced6; font: 15px/1.45 Inter; color: #222}
+    header {padding: 16px 32px; background: #5b2a4e; color: #fff; font-size: 20px; font-weight: 600}
+    main {display: grid; grid-template-columns: 2fr 3fr; gap: 40px; padding: 8px 32px 28px}
+    ul {padding: 0; list-style: none}
+    a {color: #5b2a4e; font-weight: 600}
+  </style>
+  <header>Your website</header>
+  <main>
+    <section>
+      <h2>News from the centres</h2>
+      <div data-feed="${site}/feeds/joint.rss?withActivities=false&amp;limit=2&amp;lang=en">
+        <a href="${site}/en/nyheter">More news</a>
+      </div>
+    </section>
+    <section>
+      <h2>What’s on</h2>
+      <div data-feed="${site}/feeds/activities.rss?limit=4&amp;lang=en">
+        <a href="${site}/en/tilbud">All that is on</a>
+      </div>
+    </section>
+  </main>
+  <script type="module" src="${site}/site/embed.js"></script>`);
+  await page.locator('[data-feed] > ul').nth(1).waitFor();
+  await page.waitForFunction(() => [...document.images].every((it) => it.complete));
+  await page.screenshot({ path: `${folder}/embed.png`, fullPage: true });
+  await page.close();
+}
+
 async function takePictures() {
   const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] });
   const laptop = await openWindow(browser, { width: 1248, height: 1203 });
@@ -68,6 +103,8 @@ async function takePictures() {
   const front = await capture(phone, '/en');
   const centre = await capture(phone, '/en/sentre/eksempel-mjosa');
   await save(browser, 'phone', front + centre, 'width: 435px; border: 9px solid #14282b; border-radius: 28px');
+
+  await saveEmbeddedLists(browser);
   await browser.close();
 }
 

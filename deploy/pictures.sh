@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Retakes the README's pictures in docs/pictures, from a fresh English demo on a Tuesday morning.
+# Retakes the pictures of the README and the manual in docs/pictures, from a fresh English demo on a Tuesday morning.
 # Needs Node.js and Debian's chromium, fonts-inter and pngquant. BUILT_PROGRAM names an existing debug build to use.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)

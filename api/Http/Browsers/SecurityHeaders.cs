@@ -15,8 +15,6 @@ internal static class SecurityHeaders
     private static readonly StringValues styles =
         "default-src 'none'; style-src 'unsafe-inline'; sandbox; frame-ancestors 'none'";
     private static readonly StringValues anyone = "*";
-    private static readonly StringValues ownStyle =
-        "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
     private static readonly StringValues site =
         "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
     private static readonly StringValues siteWithScript = $"{site}; script-src 'self'";
@@ -57,9 +55,9 @@ internal static class SecurityHeaders
     }
 
     /// <summary>
-    /// Headers for a page of the documentation: own styles only, no scripts or frames, and forms only to this server.
+    /// Headers for a page of the documentation: own styles and pictures, no scripts, and forms only to this server.
     /// </summary>
-    public static void WriteForDocsPage(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = ownStyle;
+    public static void WriteForDocsPage(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = site;
 
     /// <summary>
     /// Headers for a page of the site: own styles and pictures, no scripts, and forms only to this server.

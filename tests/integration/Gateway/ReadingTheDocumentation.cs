@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using NetworkBackend.Api.Http.Documents.Pages;
+using NetworkBackend.Tests.Start;
 using NetworkBackend.Web.Desk.Programs;
 using NetworkBackend.Web.Desk.Words;
 
@@ -113,7 +114,8 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     {
         Assert.All(await Pages(), page =>
         {
-            Assert.Empty(page.Value.QuerySelectorAll("script, style, iframe, object, embed, img, [style], [src]"));
+            Assert.Empty(page.Value.QuerySelectorAll("script, style, iframe, object, embed, [style]"));
+            Assert.Empty(page.Value.QuerySelectorAll("[src]:not(img[src^='/docs/manual/pictures/'])"));
             Assert.Equal(
                 ["/docs/style.css"],
                 page.Value.QuerySelectorAll("link[rel=stylesheet]").Select(it => it.GetAttribute("href"))
@@ -124,9 +126,22 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         Assert.DoesNotMatch("url\\(|@import", System.Text.Encoding.UTF8.GetString(style.Body));
         var policy = (await gateway.Public.Get("/docs")).Header("Content-Security-Policy");
         Assert.Equal(
-            "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'",
+            "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
             policy
         );
+    }
+
+    [Fact]
+    public async Task the_served_manual_has_the_picture_of_the_webmasters_guide()
+    {
+        var guide = (await Pages())["/docs/manual/partners/embed"];
+        var image = Assert.Single(guide.QuerySelectorAll("main img"));
+        var file = Path.Combine(Repository.Root, "docs", "pictures", "embed.png");
+
+        var picture = await gateway.Public.Get(image.GetAttribute("src")!).IsStatus(200);
+
+        Assert.Equal("image/png", picture.Header("Content-Type"));
+        Assert.Equal(await File.ReadAllBytesAsync(file), picture.Body);
     }
 
     /// <summary>

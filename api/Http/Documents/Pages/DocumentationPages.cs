@@ -52,6 +52,11 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
             [FrontPage] = RenderFrontPage(chapters, DocsFrontPage.Render(chapters, mainJobs)),
             ["/docs/style.css"] = ToRepresentation(ReadEmbeddedResource("style.css"), "text/css; charset=utf-8"),
         };
+        foreach (var (address, resource) in Manual.Pictures)
+        {
+            pages[address] = ToRepresentation(ReadEmbeddedResource(resource), "image/png");
+        }
+
         OperationLinks links = new(chapters);
         MenuGroup[] manualMenu =
         [
@@ -98,22 +103,21 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
     private static MenuGroup[] MenuOf(IReadOnlyList<Chapter> chapters) =>
         [.. chapters.GroupBy(it => it.Group, it => (it.Address, it.Name)).Select(it => (it.Key, it.ToArray()))];
 
-    private static Representation RenderPage(string address, string title, string main, MenuGroup[] menu) =>
-        ToRepresentation(
-            DocsLayout.RenderPage(title, main, address, [DocsLayout.FirstMenuGroup, .. menu]),
-            "text/html; charset=utf-8"
-        );
-
-    private static Representation ToRepresentation(string text, string mediaType)
+    private static Representation RenderPage(string address, string title, string main, MenuGroup[] menu)
     {
-        var bytes = Encoding.UTF8.GetBytes(text);
-        return new(bytes, mediaType, EntityTag.Of(bytes), CompressionLevel.Optimal);
+        var html = DocsLayout.RenderPage(title, main, address, [DocsLayout.FirstMenuGroup, .. menu]);
+        return ToRepresentation(Encoding.UTF8.GetBytes(html), "text/html; charset=utf-8");
     }
 
-    private static string ReadEmbeddedResource(string name)
+    private static Representation ToRepresentation(byte[] bytes, string mediaType) =>
+        new(bytes, mediaType, EntityTag.Of(bytes), CompressionLevel.Optimal);
+
+    private static byte[] ReadEmbeddedResource(string name)
     {
-        using StreamReader reader = new(typeof(DocumentationPages).Assembly.GetManifestResourceStream(name)!);
-        return reader.ReadToEnd();
+        using var resource = typeof(DocumentationPages).Assembly.GetManifestResourceStream(name)!;
+        var bytes = new byte[resource.Length];
+        resource.ReadExactly(bytes);
+        return bytes;
     }
 
     private sealed record Rendered(IReadOnlyList<Chapter> Chapters, FrozenDictionary<string, Representation> Pages);

@@ -13,12 +13,13 @@ namespace NetworkBackend.Api.Http.Documents.Pages;
 internal sealed record ManualPage(string Address, string Title, string Html);
 
 /// <summary>
-/// Renders the files in the folder <c>docs</c>. Their links lead to each other's pages; a link to any other file
-/// becomes plain text that names the file.
+/// Renders the files in the folder <c>docs</c>. Their links lead to each other's pages and pictures; a link to any
+/// other file becomes plain text that names the file.
 /// </summary>
 internal static partial class Manual
 {
     private const string Folder = "docs/";
+    private const string PictureFolder = "docs/pictures/";
 
     /// <summary>The same anchors as in the repository.</summary>
     private static readonly MarkdownPipeline pipeline = new MarkdownPipelineBuilder()
@@ -34,6 +35,12 @@ internal static partial class Manual
 
     /// <summary>All pages by the names of their files, such as <c>docs/api/updates.md</c>.</summary>
     public static IReadOnlyDictionary<string, ManualPage> PagesByFileName => embedded.Value;
+
+    /// <summary>The embedded resources that are PNG pictures, each with its path on this server.</summary>
+    public static IEnumerable<(string Address, string Resource)> Pictures =>
+        from resource in typeof(Manual).Assembly.GetManifestResourceNames()
+        where IsPicture(resource)
+        select (AddressOf(resource), resource);
 
     /// <summary>The pages under one heading of the manual's contents, in their order.</summary>
     public static IEnumerable<ManualPage> PagesUnderHeading(string readers) =>
@@ -54,7 +61,7 @@ internal static partial class Manual
             .ToDictionary(it => it.Replace('\\', '/'));
         var files = resourceByFile.Keys.ToHashSet();
         SortedDictionary<string, ManualPage> pages = new(StringComparer.Ordinal);
-        foreach (var (file, resource) in resourceByFile)
+        foreach (var (file, resource) in resourceByFile.Where(it => !IsPicture(it.Key)))
         {
             using StreamReader reader = new(open(resource));
             var text = reader.ReadToEnd().ReplaceLineEndings("\n");
@@ -70,7 +77,7 @@ internal static partial class Manual
             }
 
             pages[file] = new(
-                PagePathOf(file),
+                AddressOf(file),
                 TitlePattern().Match(text).Groups["title"].Value,
                 document.ToHtml(pipeline)
             );
@@ -85,12 +92,12 @@ internal static partial class Manual
         var file = to.AbsolutePath[1..];
         if (files.Contains(file))
         {
-            link.Url = PagePathOf(file) + to.Fragment;
+            link.Url = AddressOf(file) + to.Fragment;
             return;
         }
 
         var namesFile = link.Descendants<CodeInline>().Any(it => it.Content == file);
-        if (!namesFile && !link.IsImage)
+        if (!namesFile)
         {
             link.AppendChild(new LiteralInline(" ("));
             link.AppendChild(new CodeInline(file));
@@ -100,9 +107,14 @@ internal static partial class Manual
         link.ReplaceBy(new ContainerInline());
     }
 
-    /// <summary>A README has the address of its folder.</summary>
-    private static string PagePathOf(string file) =>
-        $"/docs/manual/{file[Folder.Length..^".md".Length]}".Replace("/README", "", StringComparison.Ordinal);
+    private static bool IsPicture(string file) => file.StartsWith(PictureFolder, StringComparison.Ordinal);
+
+    /// <summary>A page's address has no extension, and a README has the address of its folder.</summary>
+    private static string AddressOf(string file)
+    {
+        var path = IsPicture(file) ? file : file[..^".md".Length];
+        return $"/docs/manual/{path[Folder.Length..]}".Replace("/README", "", StringComparison.Ordinal);
+    }
 
     [GeneratedRegex("""<li><a href="(?<address>[^"]+)">""")]
     private static partial Regex ContentsListLinkPattern();
