@@ -121,7 +121,14 @@ public partial class DocumentationFiles
                 .Select(File.ReadAllText)
         );
         Assert.Empty(
-            from page in new[] { "concepts.md", "operate/mail.md", "reference/e-mails.md", "privacy/README.md", "privacy/access.md" }
+            from page in new[]
+            {
+                "concepts.md",
+                "operate/mail.md",
+                "reference/e-mails.md",
+                "privacy/README.md",
+                "privacy/access.md",
+            }
             from Match label in Label().Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", page)))
             where !words.Contains($"\"{label.Groups["text"].Value}\"", StringComparison.Ordinal)
             select $"{page}: {label.Value}"

@@ -10,7 +10,8 @@ public class TheOperatorsCommands
     [Fact]
     public void the_documented_vacuum_names_the_same_tables_as_the_nightly_job()
     {
-        var command = Lines("docs/operate/postgresql.md").Single(it => it.StartsWith("VACUUM", StringComparison.Ordinal));
+        var command = Lines("docs/operate/postgresql.md")
+            .Single(it => it.StartsWith("VACUUM", StringComparison.Ordinal));
 
         Assert.Equal($"VACUUM (FULL) {string.Join(", ", PostgresErasurePurger.ErasableTables)};", command);
     }
