@@ -10,12 +10,13 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/deploy/benchmarks/mix.sh"
 . "$root/deploy/benchmarks/responses.sh"
 . "$root/deploy/benchmarks/start.sh"
+. "$root/deploy/benchmarks/sweep.sh"
 . "$root/deploy/benchmarks/upgrade.sh"
 
 usage() {
   cat <<'TEXT'
 bash deploy/bench.sh [MODE …] [--updates N] [--seconds 4] [--turns 5] [--warm-up 120] [--against PROGRAM]
-                     [--mix-on sqlite|years|postgres|cluster] [--tiny]
+                     [--mix-on sqlite|years|postgres|cluster] [--sweep-on sqlite|postgres] [--seed 1] [--tiny]
 
 Modes; without one, the first five run:
   --appends        durable appends to the event log
@@ -26,6 +27,8 @@ Modes; without one, the first five run:
   --mix            readers beside 5 writes a second: on SQLite, also after five years, at ten times the size and with
                    partners' selections; on PostgreSQL, with 0, 2 and 10 ms to it; and in clusters of up to three silos
                    and two gateways
+  --sweep          every operation of the API, every kind of page and the main writes, uncached, at the usual size and
+                   with ten times the history; then memory and idle use. artifacts/sweep.tsv gets all figures
   --silos          publishing on three silos and on one, with 50 ms to the database
   --deep           long feeds, with 1,000,000 updates
   --responses      the lead's page of a letter with 70 suggestions, and large joint responses
@@ -44,9 +47,11 @@ Options:
   --seconds  the length of each measurement; 3 for the mix
   --turns    how often a measurement and its reference alternate
   --warm-up  the most seconds of load before a server is measured; it ends earlier when the rate is level
-  --against  NetworkBackend.Api.dll of another build, as a further reference for --posts, --mix, --responses
-             and --upgrade
+  --against  NetworkBackend.Api.dll of another build, as a further reference for --posts, --mix, --responses,
+             --sweep and --upgrade
   --mix-on   runs only this part of --mix; can be repeated
+  --sweep-on the database of --sweep
+  --seed     another number gives --sweep other data
   --tiny     sizes that only show that the modes run; the figures mean nothing
 TEXT
 }
@@ -61,7 +66,7 @@ wants() {
 # Prints the size for this run: scaled FULL TINY
 scaled() { if [ -n "$tiny" ]; then echo "$2"; else echo "$1"; fi; }
 
-modes=() updates='' seconds='' turns='' warming=120 mix_on='' against='' tiny=''
+modes=() updates='' seconds='' turns='' warming=120 mix_on='' sweep_on=sqlite seed=1 against='' tiny=''
 while [ $# -gt 0 ]; do
   case "$1" in
     --help) usage; exit 0 ;;
@@ -75,9 +80,15 @@ while [ $# -gt 0 ]; do
       [[ $2 =~ ^(sqlite|years|postgres|cluster)$ ]] || refuse_option "$1 $2"
       mix_on+=" $2"
       shift 2 ;;
+    --sweep-on)
+      need_value "$@"
+      [[ $2 =~ ^(sqlite|postgres)$ ]] || refuse_option "$1 $2"
+      sweep_on=$2
+      shift 2 ;;
+    --seed) need_value "$@"; seed=$2; shift 2 ;;
     --tiny) tiny=yes; shift ;;
     --appends | --start | --posts | --registrations | --pages | --mix | --silos | --deep | --responses | --offerings | --files | \
-      --selections | --search | --sources | --streams | --webhooks | --costs | --upgrade)
+      --selections | --search | --sources | --streams | --webhooks | --costs | --sweep | --upgrade)
       wants "${1#--}" || modes+=("${1#--}"); shift ;;
     *) refuse_option "$1" ;;
   esac
@@ -125,7 +136,7 @@ if [ -z "${BUILT_BENCH:-}" ]; then
   echo "Building …" >&2
   dotnet build "$root/tests/bench/bench.csproj" -c Release -p:RunAnalyzers=false -v quiet --nologo >&2
 fi
-! wants start posts pages mix silos responses streams costs upgrade || build_program >&2
+! wants start posts pages mix silos responses streams costs sweep upgrade || build_program >&2
 bench() { dotnet "$bench_program" "$@"; }
 
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])' 2>/dev/null || shuf -i 20000-40000 -n 1; }

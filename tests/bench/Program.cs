@@ -1,6 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Bench;
 using NetworkBackend.Bench.Loading;
+using NetworkBackend.Bench.Sweeping;
 
 // The measurements for deploy/bench.sh, except those with wrk and pgbench, and the program of deploy/load.sh. See
 // docs/performance.md.
@@ -39,6 +40,19 @@ return args switch
     ["mix", var address, var keyFile, var size, var years] => await ReaderMix.Prepare(address, keyFile, size, years),
     ["mix-partners"] => await ReaderMix.PrintSelections(),
     ["mix-writer"] => await ReaderMix.Write(),
+    ["sweep-fill", var address, var folder, var firstRound, var rounds, var seed] => await SweepProgram.Fill(
+        address,
+        folder,
+        firstRound,
+        rounds,
+        seed
+    ),
+    ["sweep", var folder, var turns, var results, .. var servers] => await SweepProgram.Measure(
+        folder,
+        turns,
+        results,
+        servers
+    ),
     ["files", var folder, var database] => await FileCosts.Run(folder, database),
     ["sources", var folder, var database, var sources] => await Sources.Run(folder, database, sources),
     ["webhooks", var folder, var database, var webhooks] => await Webhooks.Run(folder, database, webhooks),
@@ -72,7 +86,7 @@ return args switch
 static int Usage()
 {
     Console.Error.WriteLine(
-        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, upgrade-data FOLDER DATABASE UPDATES, request-rebuild FOLDER DATABASE, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, distance PORT TARGET-PORT MILLISECONDS, responses FOLDER DATABASE, letter ADDRESS KEYFILE PAGES SUGGESTIONS, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, selections FOLDER SMALL-DATABASE LARGE-DATABASE UPDATES, mix ADDRESS KEYFILE SIZE YEARS, mix-partners, mix-writer, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS TURNS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES TURNS, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED"
+        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, upgrade-data FOLDER DATABASE UPDATES, request-rebuild FOLDER DATABASE, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, distance PORT TARGET-PORT MILLISECONDS, responses FOLDER DATABASE, letter ADDRESS KEYFILE PAGES SUGGESTIONS, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, selections FOLDER SMALL-DATABASE LARGE-DATABASE UPDATES, mix ADDRESS KEYFILE SIZE YEARS, mix-partners, mix-writer, sweep-fill ADDRESS FOLDER FIRST-ROUND ROUNDS SEED, sweep FOLDER TURNS RESULTS SERVER…, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS TURNS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES TURNS, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED"
     );
     return 1;
 }

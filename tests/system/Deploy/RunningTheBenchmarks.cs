@@ -29,6 +29,7 @@ public partial class RunningTheBenchmarks
         ["--streams"] = "from publishing until the last of 6 readers has it",
         ["--webhooks"] = "the same to the others while one of 100 never responds, postgres",
         ["--costs"] = "read the submission",
+        ["--sweep"] = "memory after every feature",
         ["--upgrade"] = "whole rebuild, postgres",
     };
 
