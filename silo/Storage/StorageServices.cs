@@ -67,6 +67,8 @@ internal static class StorageServices
             .AddHostedService(it => it.GetRequiredService<PostgresErasurePurger>())
             .AddSingleton<SqliteErasurePurger>()
             .AddHostedService(it => it.GetRequiredService<SqliteErasurePurger>())
+            .AddSingleton<SqliteSearchIndexMerger>()
+            .AddHostedService(it => it.GetRequiredService<SqliteSearchIndexMerger>())
             .AddHostedService<AnchorService>()
             .AddHostedService<BacklogMetrics>();
     }
