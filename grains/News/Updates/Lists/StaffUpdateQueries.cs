@@ -27,6 +27,15 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
 
     private const string IsEmptied = $"u.state = 'published' AND NOT EXISTS (SELECT 1 FROM {Texts})";
 
+    /// <summary>
+    /// Includes all updates that are not published or are emptied. Two small indexes have them, so that a list of these
+    /// reads no published update's row.
+    /// </summary>
+    private const string MayBeUnlisted = """
+        l.update_id IN (SELECT id FROM update_row WHERE state IN ('draft', 'inviting', 'withdrawn', 'deleted')
+          UNION ALL SELECT id FROM update_row WHERE redactions <> '[]')
+        """;
+
     private const string Captions =
         "update_picture g JOIN content c ON c.stream = 'update/u:' || u.id AND c.hash = g.hash WHERE g.update_id = u.id";
 
@@ -73,6 +82,11 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             ("u.id =", filter.Update?.Value),
             ("u.imported_from =", filter.Source?.Value)
         );
+        if (filter.Status is not (null or UpdateStatus.Published))
+        {
+            where.Add(Conditions.WithoutIndex(MayBeUnlisted));
+        }
+
         where.Add(
             Conditions.WithoutIndex(
                 filter.Status switch
