@@ -57,6 +57,10 @@ public sealed partial record ActivityFilter(
     /// <summary>What a request selects besides. Its words do not count.</summary>
     [Id(2)]
     public Selection Selection { get; init; } = Selection.All;
+
+    /// <summary>Ending after this time. One without exact times ends with its period.</summary>
+    [Id(3)]
+    public DateTimeOffset? EndsAfter { get; init; }
 }
 
 /// <summary>A cursor in the list of activities.</summary>

@@ -153,6 +153,16 @@ internal sealed class ActivityListQuery
             );
         }
 
+        if (filter.EndsAfter is { } time)
+        {
+            var after = where.AddParameter(time.ToUniversalTime());
+            where.Add(
+                Conditions.WithoutIndex(
+                    $"l.dated > {after} OR l.activity IN (SELECT id FROM activity_row WHERE ends > {after})"
+                )
+            );
+        }
+
         where.AddIfGiven("l.dated >=", filter.From ?? filter.Selection.From);
         where.AddIfGiven("l.dated <", filter.To ?? filter.Selection.To);
         where.AddIfGiven($"(l.dated, l.activity) {isBeyond}", beyond?.Dated, beyond?.Id.Value);

@@ -123,10 +123,14 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
     public static Task<ImmutableArray<ActivityView>> LoadListedActivities(
         IGrainFactory grains,
         NetworkId id,
+        DateTimeOffset? endsAfter,
         CancellationToken cancellation
     )
     {
-        ActivityFilter filter = new(Centre: null, id, Kind: null, State: null, From: null, To: null);
+        ActivityFilter filter = new(Centre: null, id, Kind: null, State: null, From: null, To: null)
+        {
+            EndsAfter = endsAfter,
+        };
         return PaginatedLists.ReadAll<ActivityView>(
             (last, limit) =>
                 grains.ActivityQueries.List(
@@ -147,7 +151,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
     {
         if (network.IsClosed)
         {
-            var allActivities = await LoadListedActivities(grains, network.Id, cancellation);
+            var allActivities = await LoadListedActivities(grains, network.Id, endsAfter: null, cancellation);
             return [.. allActivities.Where(it => it.IsOver(now))];
         }
 
