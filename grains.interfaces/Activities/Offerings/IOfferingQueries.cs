@@ -31,6 +31,10 @@ public interface IOfferingQueries : IGrainWithStringKey
         CancellationToken cancellation
     );
 
+    /// <summary>Returns all offerings of a centre that have not ended, by id; none unless the caller reads for it.</summary>
+    [Alias("list-unended")]
+    Task<ImmutableArray<OfferingView>> ListUnended(Caller by, OrganisationId centre, CancellationToken cancellation);
+
     /// <summary>Returns the offerings of a centre that the caller may see, with their dates.</summary>
     /// <param name="from">Dates that end after this time.</param>
     /// <param name="days">The number of days from then on.</param>

@@ -74,6 +74,25 @@ internal sealed class OfferingQueries(
         }
     }
 
+    public async Task<ImmutableArray<OfferingView>> ListUnended(
+        Caller by,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        if (!by.MayReadFor(centre))
+        {
+            return [];
+        }
+
+        var found = await readModel.Query(
+            $"SELECT * FROM offering_row WHERE owner = {centre.Value} AND state <> 'Ended' ORDER BY id",
+            ReadRow,
+            cancellation
+        );
+        return await WithTextsAndCounts(found, by, cancellation);
+    }
+
     public async Task<OfferingDays> DaysOf(
         Caller by,
         OrganisationId centre,

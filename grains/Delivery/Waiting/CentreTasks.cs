@@ -51,9 +51,7 @@ internal sealed class CentreTasks(
     )
     {
         var today = Oslo.DayOf(clock.GetUtcNow());
-        var allOfferings = await TaskPaging.ReadAll<OfferingView>(last =>
-            grains.OfferingQueries.List(staff, centre, last?.Id.Value, TaskPaging.PageSize, cancellation)
-        );
+        var allOfferings = await grains.OfferingQueries.ListUnended(staff, centre, cancellation);
         return
         [
             .. from offering in allOfferings

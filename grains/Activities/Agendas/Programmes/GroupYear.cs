@@ -24,6 +24,14 @@ internal sealed class GroupYear(OfferingView offering, int year, IEnumerable<Act
 
     public bool HasVisits => _visitsByDay.Count > 0 || !MonthlyTotals.IsEmpty;
 
+    /// <summary>True if it has no figures, because it stopped before this year and before the last four weeks.</summary>
+    public bool IsOfEarlierYears(DateOnly today)
+    {
+        var changed = Oslo.DayOf(offering.Changed);
+        var hasStopped = offering.State != OfferingState.Published;
+        return hasStopped && !HasVisits && changed.Year < year && changed < today.AddDays(-DaysWithKnownDates);
+    }
+
     /// <summary>Null if the group had no date in the year.</summary>
     /// <param name="recentDays">Its dates of the last four weeks that have begun, and were not cancelled.</param>
     /// <param name="entered">The day on which it was entered.</param>

@@ -5,7 +5,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Agendas;
 
 /// <summary>What an organisation's programme is computed from.</summary>
-/// <param name="Offerings">All its offerings, with their figures.</param>
+/// <param name="Offerings">Its offerings, with their figures.</param>
 /// <param name="Activities">The published activities of a period that it organises, or is invited to.</param>
 internal sealed record OwnItems(
     OrganisationId Organisation,

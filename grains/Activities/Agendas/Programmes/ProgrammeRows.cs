@@ -25,6 +25,7 @@ internal sealed class ProgrammeRows(IReadModel readModel, IGrainFactory grains) 
         WHERE l.kind = '{ActivityRows.FormerOrganiserLabel}' AND l.value = @p0 AND l.dated >= @p1 AND l.dated < @p2
         """;
 
+    /// <summary>Without the offerings that have ended.</summary>
     public async Task<OwnItems> Load(
         Caller by,
         OrganisationId organisation,
@@ -45,7 +46,7 @@ internal sealed class ProgrammeRows(IReadModel readModel, IGrainFactory grains) 
         var activities = await readModel.Query(query, row => ActivityQueries.ReadView(row, by), cancellation);
         return new(
             organisation,
-            await LoadOfferings(by, organisation, cancellation),
+            await grains.OfferingQueries.ListUnended(by, organisation, cancellation),
             [.. activities.DistinctBy(it => it.Id)]
         );
     }
@@ -71,6 +72,7 @@ internal sealed class ProgrammeRows(IReadModel readModel, IGrainFactory grains) 
         return [.. activities];
     }
 
+    /// <summary>With those that have ended.</summary>
     public async Task<ImmutableArray<OfferingView>> LoadOfferings(
         Caller by,
         OrganisationId organisation,

@@ -19,7 +19,7 @@ internal sealed class YearFiguresReader(
         var now = clock.GetUtcNow();
         var today = Oslo.DayOf(now);
         Period year = new(new DateOnly(query.Year, 1, 1), new DateOnly(query.Year, 12, 31));
-        var items = await rows.Load(by, query.Organisation, year, cancellation);
+        var items = await LoadWithEndedOfferings(by, query.Organisation, year, cancellation);
         var left = await rows.LoadLeftActivities(by, query.Organisation, year, cancellation);
         var activities = await ReadActivities(by, items, left, query.Year, cancellation);
         var byGroup = activities.ToLookup(it => OwnGroupOf(it.Activity, items));
@@ -40,6 +40,11 @@ internal sealed class YearFiguresReader(
             {
                 MonthlyTotals = MonthlyTotalsOf(offering.Id, visits.Value),
             };
+            if (group.IsOfEarlierYears(today))
+            {
+                continue;
+            }
+
             var entered = await ReadDayEntered(offering, cancellation);
             var existed = group.HasVisits || entered <= year.LastDay;
             var changes = await grains.Offering(offering.Id).ComparePastDates(by, recent.FirstDay, cancellation);
@@ -64,6 +69,18 @@ internal sealed class YearFiguresReader(
                 .Offerings.FirstOrDefault(it => it.Id == activity.Profile.Offering && it.State != OfferingState.Draft)
                 ?.Id
             : null;
+
+    private async Task<OwnItems> LoadWithEndedOfferings(
+        Caller by,
+        OrganisationId organisation,
+        Period year,
+        CancellationToken cancellation
+    )
+    {
+        var items = await rows.Load(by, organisation, year, cancellation);
+        var offerings = by.MayReadFor(organisation) ? await rows.LoadOfferings(by, organisation, cancellation) : [];
+        return items with { Offerings = offerings };
+    }
 
     private async Task<List<ActivityFigures>> ReadActivities(
         Caller by,
