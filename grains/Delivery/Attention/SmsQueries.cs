@@ -9,6 +9,8 @@ namespace NetworkBackend.Attention;
 [GrainType("sms-queries"), StatelessWorker, Reentrant]
 internal sealed class SmsQueries(Registrants registrants, TimeProvider clock) : Grain, ISmsQueries
 {
+    private const int ReadAtOnce = 500;
+
     public async Task<ImmutableArray<string>> Compose(SmsQuery query, CancellationToken cancellation)
     {
         var days = await GrainFactory.AgendaQueries.OfActivity(query.Activity, cancellation);
@@ -19,22 +21,32 @@ internal sealed class SmsQueries(Registrants registrants, TimeProvider clock) : 
 
         MailedSchedule schedule = new(days.Value, clock.GetUtcNow());
         List<string> texts = [];
-        foreach (var recipient in query.Recipients)
+        foreach (var recipients in query.Recipients.Chunk(ReadAtOnce))
         {
-            var registrant = await registrants.Find(recipient.Registration.Id, cancellation);
-            var language = registrant?.SignUpLanguage ?? schedule.Activity.Profile.Language;
-            PhraseSelector say = new(language);
-            string?[] parts =
-            [
-                ComposeNews(schedule, recipient, language),
-                recipient.Registration.State == RegistrationState.Waitlisted ? WaitingListNotice(say) : null,
-                recipient.HasMessage ? RequestToCall(say) : null,
-                query.Sender is { } sender ? Signature(sender, say) : null,
-            ];
-            texts.Add(string.Join(' ', parts.OfType<string>()));
+            var people = await registrants.Find([.. recipients.Select(it => it.Registration.Id)], cancellation);
+            foreach (var recipient in recipients)
+            {
+                var language = people.GetValueOrDefault(recipient.Registration.Id)?.SignUpLanguage;
+                texts.Add(
+                    ComposeText(schedule, recipient, language ?? schedule.Activity.Profile.Language, query.Sender)
+                );
+            }
         }
 
         return [.. texts];
+    }
+
+    private static string ComposeText(MailedSchedule schedule, SmsRecipient recipient, string language, string? sender)
+    {
+        PhraseSelector say = new(language);
+        string?[] parts =
+        [
+            ComposeNews(schedule, recipient, language),
+            recipient.Registration.State == RegistrationState.Waitlisted ? WaitingListNotice(say) : null,
+            recipient.HasMessage ? RequestToCall(say) : null,
+            sender is null ? null : Signature(sender, say),
+        ];
+        return string.Join(' ', parts.OfType<string>());
     }
 
     private static string ComposeNews(MailedSchedule schedule, SmsRecipient recipient, string language)

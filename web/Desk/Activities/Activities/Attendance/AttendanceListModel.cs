@@ -30,8 +30,9 @@ public sealed record AttendanceListModel(
     public ImmutableDictionary<RegistrationId, UndeliveredMail> UndeliveredMail { get; init; } =
         ImmutableDictionary<RegistrationId, UndeliveredMail>.Empty;
 
-    /// <summary>Those whom organisers should contact.</summary>
-    public ImmutableArray<ParticipantFollowUp> FollowUps { get; init; } = [];
+    /// <summary>Why organisers should contact each participant.</summary>
+    public ILookup<RegistrationId, FollowUpKind> FollowUps { get; init; } =
+        Array.Empty<ParticipantFollowUp>().ToLookup(it => it.Id, it => it.Kind);
 
     /// <summary>Those whose changed note or answers no organiser has read.</summary>
     public ImmutableArray<RegistrationId> ChangedNeeds { get; init; } = [];
@@ -69,8 +70,7 @@ public sealed record AttendanceListModel(
 
     public static bool IsAboutDuplicate(FollowUpKind kind) => kind is FollowUpKind.Duplicate or FollowUpKind.Converted;
 
-    public ImmutableArray<FollowUpKind> FollowUpsOf(RegistrationView registration) =>
-        [.. FollowUps.Where(it => it.Id == registration.Id).Select(it => it.Kind)];
+    public ImmutableArray<FollowUpKind> FollowUpsOf(RegistrationView registration) => [.. FollowUps[registration.Id]];
 
     public bool Allows(RegistrationAction action, RegistrationView registration) =>
         Actions[registration.Id].Contains(action);

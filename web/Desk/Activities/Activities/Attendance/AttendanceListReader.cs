@@ -24,7 +24,7 @@ internal sealed class AttendanceListReader(IGrainFactory grains) : ISingleton
         {
             CanSendMail = mail.IsAvailable,
             CheckInLink = await grain.DoorLink(request.By, cancellation),
-            FollowUps = followUps.RemoveAll(it => it.Kind == FollowUpKind.Needs),
+            FollowUps = followUps.Where(it => it.Kind != FollowUpKind.Needs).ToLookup(it => it.Id, it => it.Kind),
             ChangedNeeds = [.. followUps.Where(it => it.Kind == FollowUpKind.Needs).Select(it => it.Id)],
             Messages = await grain.ListSentMessages(request.By, cancellation),
         };

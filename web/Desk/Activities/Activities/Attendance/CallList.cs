@@ -44,17 +44,23 @@ internal static class CallList
         var grains = request.Context.Grains;
         var people = list
             .Registrations.Where(it => list.NeedsCallAboutMail(it) || !list.FollowUpsOf(it).IsEmpty)
-            .ToArray();
+            .Select(it => it.Id)
+            .ToHashSet();
         var justTicked = ParticipantConfirmation.JustTold(request);
-        if (people.Length == 0 && justTicked is null)
+        if (people.Count == 0 && justTicked is null)
         {
             return [];
         }
 
         var log = await grains.Activity(list.Activity.Id).ReadCallLog(request.By, cancellation);
         var latest = log.Calls.LastOrDefault(it => justTicked is null || it.Id == justTicked);
+        var changes = log.Changes.Where(it => !it.IsOver).ToDictionary(it => it.Id);
         var calls = list
-            .Registrations.Select(it => people.Contains(it) ? ToPending(it, list, log) : ToTicked(it, list, latest))
+            .Registrations.Select(it =>
+                people.Contains(it.Id)
+                    ? ToPending(it, list, changes.GetValueOrDefault(it.Id))
+                    : ToTicked(it, list, latest)
+            )
             .OfType<PendingCall>()
             .ToArray();
 
@@ -73,10 +79,9 @@ internal static class CallList
         return SmsSignature.Choose(details?.Name, request.Context.OrganisationOrSiteName);
     }
 
-    private static PendingCall ToPending(RegistrationView person, AttendanceListModel list, CallLog log)
+    private static PendingCall ToPending(RegistrationView person, AttendanceListModel list, UntoldChange? change)
     {
         var kinds = list.FollowUpsOf(person);
-        var change = log.Changes.FirstOrDefault(it => it.Id == person.Id && !it.IsOver);
 
         // The call about an offer alone ends with its answer.
         var isUnreached = list.NeedsCallAboutMail(person) && (change is not null || !list.IsUntoldOffer(person));
