@@ -70,7 +70,7 @@ internal sealed partial record PersonSearchTerm
             folded.Append(
                 letter.Value switch
                 {
-                    'å' => "å",
+                    < 128 or 'æ' or 'ø' or 'å' => letter.ToString(),
                     'ä' => "æ",
                     'ö' => "ø",
                     _ => WithoutAccent(letter),
