@@ -10,14 +10,22 @@ namespace NetworkBackend.Bench.Sweeping;
 /// <param name="postmaster">The process whose children are the database's sessions; 0 with SQLite.</param>
 internal sealed class ProcessorClock(int server, int postmaster)
 {
+    /// <summary>The kernel updates the time of a running thread only now and then, so a difference can be too low.</summary>
+    private const double MinMilliseconds = 0.1;
+
     private const double MaxIdleMilliseconds = 0.3;
     private static readonly TimeSpan maxWait = TimeSpan.FromSeconds(3);
 
-    /// <summary>Milliseconds by process. <see cref="Process"/> only counts in steps of 10 ms.</summary>
-    public Dictionary<int, double> Read() => ListSessions().Append(server).ToDictionary(it => it, ReadProcess);
-
-    public double MillisecondsSince(Dictionary<int, double> before) =>
-        Read().Sum(it => Math.Max(0, it.Value - before.GetValueOrDefault(it.Key)));
+    /// <summary>Without the thread that optimises code in the background, whose work belongs to earlier requests.</summary>
+    public async Task<(T Result, double Milliseconds)> Measure<T>(Func<Task<T>> work)
+    {
+        var compilersBefore = ReadCompilerThreads();
+        var processesBefore = ReadProcesses();
+        var result = await work();
+        var used = SumIncrease(processesBefore, ReadProcesses());
+        var compiling = SumIncrease(compilersBefore, ReadCompilerThreads());
+        return (result, Math.Max(MinMilliseconds, used - compiling));
+    }
 
     /// <summary>Keeps the work that an earlier request left behind out of the next measurement.</summary>
     public async Task WaitUntilIdle()
@@ -30,6 +38,37 @@ internal sealed class ProcessorClock(int server, int postmaster)
             await Task.Delay(1);
         } while (ReadProcess(server) - before > MaxIdleMilliseconds && Stopwatch.GetElapsedTime(began) < maxWait);
     }
+
+    private static double SumIncrease<TKey>(Dictionary<TKey, double> before, Dictionary<TKey, double> after)
+        where TKey : notnull => after.Sum(it => Math.Max(0, it.Value - before.GetValueOrDefault(it.Key)));
+
+    /// <summary>Empty if the thread has just ended.</summary>
+    private static string ReadThreadFile(string thread, string name)
+    {
+        try
+        {
+            return File.ReadAllText(Path.Combine(thread, name));
+        }
+        catch (IOException)
+        {
+            return "";
+        }
+    }
+
+    private Dictionary<string, double> ReadCompilerThreads()
+    {
+        var compilers =
+            from thread in Directory.GetDirectories($"/proc/{server}/task")
+            where ReadThreadFile(thread, "comm").StartsWith(".NET Tiered", StringComparison.Ordinal)
+            let nanoseconds = ReadThreadFile(thread, "schedstat").Split(' ')[0]
+            where nanoseconds.Length > 0
+            select (thread, double.Parse(nanoseconds, CultureInfo.InvariantCulture) / 1e6);
+        return compilers.ToDictionary();
+    }
+
+    /// <summary>Milliseconds by process. <see cref="Process"/> only counts in steps of 10 ms.</summary>
+    private Dictionary<int, double> ReadProcesses() =>
+        ListSessions().Append(server).ToDictionary(it => it, ReadProcess);
 
     private IEnumerable<int> ListSessions() =>
         postmaster == 0

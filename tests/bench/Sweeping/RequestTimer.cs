@@ -13,9 +13,8 @@ internal sealed class RequestTimer(ProcessorClock clock, AddressShapes shapes)
     public async Task<Reply> Time(Request request, Func<Task<Reply>> send)
     {
         await clock.WaitUntilIdle();
-        var before = clock.Read();
-        var reply = await send();
-        Sample sample = new(clock.MillisecondsSince(before), reply.Body.Length);
+        var (reply, milliseconds) = await clock.Measure(send);
+        Sample sample = new(milliseconds, reply.Body.Length);
         if (reply.IsSuccess)
         {
             var operation = request.Name(shapes);
