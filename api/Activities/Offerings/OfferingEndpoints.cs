@@ -67,6 +67,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         var offerings = await grains.OfferingQueries.Select(
             caller.PublicIfLackingOfferingScope(),
             filter.Selection,
+            withFigures: true,
             filter.Page.After,
             filter.Page.Fetch,
             http.RequestAborted

@@ -22,10 +22,12 @@ public interface IOfferingQueries : IGrainWithStringKey
     );
 
     /// <summary>The same for the centres, regions, topics, tags and kinds of a selection.</summary>
+    /// <param name="withFigures">False to leave out how many came, which grows with every week.</param>
     [Alias("select")]
     Task<ImmutableArray<OfferingView>> Select(
         Caller by,
         Selection selection,
+        bool withFigures,
         string? after,
         int limit,
         CancellationToken cancellation

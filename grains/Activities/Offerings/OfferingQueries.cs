@@ -17,35 +17,13 @@ internal sealed class OfferingQueries(
 
     private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
 
-    public async Task<ImmutableArray<OfferingView>> List(
+    public Task<ImmutableArray<OfferingView>> List(
         Caller by,
         OrganisationId? centre,
         string? after,
         int limit,
         CancellationToken cancellation
-    )
-    {
-        var reader = by is { Organisation: { } organisation, Role: >= Role.Reader } ? organisation.Value : "";
-        var own = by.IsOperator ? centre?.Value ?? "" : reader;
-        Conditions where = new(("o.owner =", centre?.Value), ("o.id >", after ?? ""));
-        where.Add(
-            $"""
-            (o.owner = {where.AddParameter(
-                own
-            )} OR (o.state IN ('Published', 'Paused') AND (o.members_of = '' OR EXISTS (
-              SELECT 1 FROM membership_row r WHERE r.member = {where.AddParameter(reader)}
-                AND r.state = 'active' AND o.members_of LIKE '%,' || r.network || ',%'))))
-            """
-        );
-        var found = await readModel.Query(
-            where.ToStatement(
-                $"SELECT * FROM offering_row o WHERE {where} ORDER BY o.id LIMIT {where.AddParameter((long)limit)}"
-            ),
-            ReadRow,
-            cancellation
-        );
-        return await WithTextsAndCounts(found, by, cancellation);
-    }
+    ) => ReadPage(by, centre, withFigures: true, after, limit, cancellation);
 
     /// <remarks>
     /// The whole country has a few thousand, so they are checked one by one, by the same rule as in the agenda.
@@ -53,6 +31,7 @@ internal sealed class OfferingQueries(
     public async Task<ImmutableArray<OfferingView>> Select(
         Caller by,
         Selection selection,
+        bool withFigures,
         string? after,
         int limit,
         CancellationToken cancellation
@@ -63,7 +42,7 @@ internal sealed class OfferingQueries(
         List<OfferingView> offerings = [];
         for (var size = limit; ; size = AtOnce)
         {
-            var page = await List(by, centre, after, size, cancellation);
+            var page = await ReadPage(by, centre, withFigures, after, size, cancellation);
             offerings.AddRange(page.Where(offering => criteria.All(it => it.IsMetBy(offering))));
             if (offerings.Count >= limit || page.Length < size)
             {
@@ -87,7 +66,7 @@ internal sealed class OfferingQueries(
 
         var found = await readModel.Query(
             $"SELECT * FROM offering_row WHERE owner = {centre.Value} AND state <> 'Ended' ORDER BY id",
-            ReadRow,
+            row => ReadRow(row, withFigures: true),
             cancellation
         );
         return await WithTextsAndCounts(found, by, cancellation);
@@ -128,7 +107,38 @@ internal sealed class OfferingQueries(
         return new([.. occurrences.OrderBy(it => it.Starts)], [.. offerings]);
     }
 
-    private static (OfferingView View, ImmutableArray<OfferingCount> Counts) ReadRow(IRow row) =>
+    private async Task<ImmutableArray<OfferingView>> ReadPage(
+        Caller by,
+        OrganisationId? centre,
+        bool withFigures,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    )
+    {
+        var reader = by is { Organisation: { } organisation, Role: >= Role.Reader } ? organisation.Value : "";
+        var own = by.IsOperator ? centre?.Value ?? "" : reader;
+        Conditions where = new(("o.owner =", centre?.Value), ("o.id >", after ?? ""));
+        where.Add(
+            $"""
+            (o.owner = {where.AddParameter(
+                own
+            )} OR (o.state IN ('Published', 'Paused') AND (o.members_of = '' OR EXISTS (
+              SELECT 1 FROM membership_row r WHERE r.member = {where.AddParameter(reader)}
+                AND r.state = 'active' AND o.members_of LIKE '%,' || r.network || ',%'))))
+            """
+        );
+        var found = await readModel.Query(
+            where.ToStatement(
+                $"SELECT * FROM offering_row o WHERE {where} ORDER BY o.id LIMIT {where.AddParameter((long)limit)}"
+            ),
+            row => ReadRow(row, withFigures),
+            cancellation
+        );
+        return await WithTextsAndCounts(found, by, cancellation);
+    }
+
+    private static (OfferingView View, ImmutableArray<OfferingCount> Counts) ReadRow(IRow row, bool withFigures) =>
         (
             new(
                 new OfferingId(row.Text("id")),
@@ -144,7 +154,7 @@ internal sealed class OfferingQueries(
                 IsHouseDeclined = row.TextOrNull("declined_house") is not null,
                 IsUnconfirmed = row.Bool("unconfirmed"),
             },
-            JournalJson.Read<ImmutableArray<OfferingCount>>(row.Text("counts"))
+            withFigures ? JournalJson.Read<ImmutableArray<OfferingCount>>(row.Text("counts")) : []
         );
 
     /// <summary>

@@ -2,6 +2,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
+using NetworkBackend.Selections;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.OpenDoors;
@@ -73,7 +74,14 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         SitemapEntry
             .ReadAll<OfferingView>(
                 (last, maxCount) =>
-                    grains.OfferingQueries.List(Caller.Public, null, last?.Id.Value, maxCount, cancellation),
+                    grains.OfferingQueries.Select(
+                        Caller.Public,
+                        Selection.All,
+                        withFigures: false,
+                        last?.Id.Value,
+                        maxCount,
+                        cancellation
+                    ),
                 it => new(at.OfferingPathOf(it), it.Changed)
             )
             .Prepend(new SitemapEntry(at.Links.Offerings));

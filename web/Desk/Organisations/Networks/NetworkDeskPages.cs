@@ -182,6 +182,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
                 grains.OfferingQueries.Select(
                     Caller.Public,
                     new Selection { Networks = [id] },
+                    withFigures: false,
                     last?.Id.Value,
                     limit,
                     cancellation
