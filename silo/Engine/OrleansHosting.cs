@@ -93,6 +93,10 @@ internal static class OrleansHosting
             silo.AddActivityPropagation();
             silo.Services.Configure<SiloMessagingOptions>(options => options.ResponseTimeout = responseTimeout);
             silo.Configure<GrainDirectoryOptions>(options => options.CacheSize = CachedGrainAddresses);
+
+            // Otherwise each kind of query grain has a timer that wakes an idle server twice a second. Unused workers
+            // are still collected, like all other grains.
+            silo.Configure<StatelessWorkerOptions>(options => options.RemoveIdleWorkers = false);
         });
     }
 

@@ -12,7 +12,9 @@ internal sealed class TokenBuckets : IDisposable
     private readonly ConcurrentDictionary<ClientKey, TokenBucketRateLimiter> _buckets = new();
     private readonly RateLimitHeaders _headers;
     private readonly TokenBucketRateLimiterOptions _options;
-    private readonly Func<ClientKey, TokenBucketRateLimiter> _make;
+    private readonly Lock _gate = new();
+
+    /// <summary>Runs only while there are buckets, so that it does not wake an idle server.</summary>
     private readonly ITimer _tending;
 
     private TokenBuckets(string name, int perMinute, TimeProvider clock)
@@ -29,8 +31,7 @@ internal sealed class TokenBuckets : IDisposable
             QueueLimit = 0,
             AutoReplenishment = false,
         };
-        _make = _ => new(_options);
-        _tending = clock.CreateTimer(_ => RefillAndPrune(), null, period, period);
+        _tending = clock.CreateTimer(_ => RefillAndPrune(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>The number of clients that have used tokens.</summary>
@@ -53,7 +54,7 @@ internal sealed class TokenBuckets : IDisposable
     /// </summary>
     public int TakeTokensOrGetWait(ClientKey client, int price, out int left)
     {
-        var bucket = _buckets.GetOrAdd(client, _make);
+        var bucket = _buckets.TryGetValue(client, out var known) ? known : AddBucket(client);
         price = Math.Min(price, _options.TokenLimit);
         using var lease = bucket.AttemptAcquire(price);
         left = RemainingTokens(bucket);
@@ -65,6 +66,19 @@ internal sealed class TokenBuckets : IDisposable
         _buckets.TryGetValue(client, out var bucket) && RemainingTokens(bucket) == 0;
 
     public void Dispose() => _tending.Dispose();
+
+    private TokenBucketRateLimiter AddBucket(ClientKey client)
+    {
+        lock (_gate)
+        {
+            if (_buckets.IsEmpty)
+            {
+                _tending.Change(_options.ReplenishmentPeriod, _options.ReplenishmentPeriod);
+            }
+
+            return _buckets.GetOrAdd(client, static (_, options) => new(options), _options);
+        }
+    }
 
     private static int RemainingTokens(TokenBucketRateLimiter bucket) =>
         (int)bucket.GetStatistics()!.CurrentAvailablePermits;
@@ -84,6 +98,14 @@ internal sealed class TokenBuckets : IDisposable
             else
             {
                 bucket.TryReplenish();
+            }
+        }
+
+        lock (_gate)
+        {
+            if (_buckets.IsEmpty)
+            {
+                _tending.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
             }
         }
     }

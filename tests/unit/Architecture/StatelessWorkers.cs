@@ -30,8 +30,7 @@ public class StatelessWorkers
         );
 
     /// <summary>
-    /// Calls would interleave on it, and Orleans soon removes an idle worker. What is worth keeping belongs in a
-    /// singleton.
+    /// Calls would interleave on it, and each worker would have its own. What is worth keeping belongs in a singleton.
     /// </summary>
     [Fact]
     public void a_reentrant_worker_has_no_state() =>

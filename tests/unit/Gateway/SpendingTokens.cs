@@ -69,6 +69,27 @@ public class SpendingTokens
     }
 
     [Fact]
+    public async Task the_refill_timer_runs_only_while_a_client_lacks_tokens()
+    {
+        Idle clock = new();
+        using var buckets = TokenBuckets.CreateIfLimited("read", 60_000, clock)!;
+        Assert.Equal(Timeout.InfiniteTimeSpan, clock.Period);
+
+        Take(buckets, _one);
+        Assert.Equal(TimeSpan.FromMilliseconds(100), clock.Period);
+
+        await Tests.Waiting.Until(() =>
+        {
+            buckets.RefillAndPrune();
+            return buckets.Count == 0;
+        });
+        Assert.Equal(Timeout.InfiniteTimeSpan, clock.Period);
+
+        Take(buckets, _other);
+        Assert.Equal(TimeSpan.FromMilliseconds(100), clock.Period);
+    }
+
+    [Fact]
     public void a_limit_of_zero_creates_no_buckets() =>
         Assert.Null(TokenBuckets.CreateIfLimited("read", 0, TestClock.Provider));
 
@@ -78,10 +99,25 @@ public class SpendingTokens
     private static int Take(TokenBuckets buckets, ClientKey spender) =>
         buckets.TakeTokensOrGetWait(new DefaultHttpContext(), spender);
 
-    /// <summary>A clock whose timers never tick.</summary>
-    private sealed class Idle : TimeProvider
+    /// <summary>A clock that is its own timer, which never ticks.</summary>
+    private sealed class Idle : TimeProvider, ITimer
     {
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        public TimeSpan Period { get; private set; }
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            Period = period;
+            return this;
+        }
+
+        public bool Change(TimeSpan dueTime, TimeSpan period)
+        {
+            Period = period;
+            return true;
+        }
+
+        public void Dispose() { }
+
+        public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }
 }
