@@ -45,6 +45,11 @@ internal static class HtmlSanitizer
     /// </summary>
     public static string RenderMarkdown(string written)
     {
+        if (written.Length == 0)
+        {
+            return "";
+        }
+
         var markdown = UserText.AsMarkdown(written);
         var cost = ParsingCost.Of(markdown);
         if (HasTooManyMarks(cost))

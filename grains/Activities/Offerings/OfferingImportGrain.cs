@@ -12,7 +12,8 @@ namespace NetworkBackend.Offerings;
 [GrainType("offering-import")]
 internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOfferingImportGrain
 {
-    private const int AtOnce = 8;
+    /// <summary>Entries that are sent together share their commits.</summary>
+    private const int AtOnce = 50;
     private const int PageSize = 500;
 
     private OrganisationId CentreId => new(GrainAccess.IdOf(this.GetPrimaryKeyString()));

@@ -1,9 +1,9 @@
-using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Lists;
 using NetworkBackend.Lists.Matching;
 using NetworkBackend.Lists.Rows;
 using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings.Previews;
 using NetworkBackend.Web.Desk.Words;
@@ -16,6 +16,9 @@ namespace NetworkBackend.Web.Desk.Offerings.Importing;
 internal sealed class ListLines(DeskRequest request, string listDigest, DateOnly timesFrom, KnownPlaces knownPlaces)
 {
     private readonly ListSummaries _summaries = new(request.Context);
+
+    /// <summary>Calculated once, because the form has several fields for each row.</summary>
+    private readonly string _submissionDigest = request.SubmissionDigest();
 
     private DeskWords Words => request.Context.Words;
 
@@ -95,26 +98,15 @@ internal sealed class ListLines(DeskRequest request, string listDigest, DateOnly
             UnknownPlace = unknownPlace,
         };
         WantedState? state = request.PressedButton == ImportButtons.Draft ? WantedState.Draft : null;
-        var step = $":{row.Number}";
         ListEntry entry = row.Date is null
-            ? new(
-                request.DeriveId<OfferingId>("off", step).Value,
-                WantedGroups.ForNew(match) with
-                {
-                    State = state,
-                },
-                Activity: null
-            )
-            : new(
-                request.DeriveId<ActivityId>("act", step).Value,
-                Group: null,
-                WantedActivities.ForNew(match) with
-                {
-                    State = state,
-                }
-            );
+            ? new(DeriveId("off", row), WantedGroups.ForNew(match) with { State = state }, Activity: null)
+            : new(DeriveId("act", row), Group: null, WantedActivities.ForNew(match) with { State = state });
         return new(preview, entry);
     }
+
+    /// <summary>The same form always gives a row the same id, so that sending it again adds nothing.</summary>
+    private string DeriveId(string prefix, ImportedRow row) =>
+        $"{prefix}-{Digests.ShortHash($"{_submissionDigest}:{row.Number}", length: 24)}";
 
     /// <summary>Changes that need more thought get a line of their own, so that a new time does not bring them along.</summary>
     private IEnumerable<ListLine> DescribeExisting(
