@@ -12,6 +12,7 @@ try
         return exitCode;
     }
 
+    NativeAllocator.LimitUnusedMemory();
     var (options, gatewayOptions) = ProcessStartup.ReadOptions(args);
     if (MaintenanceCommand.FindRequested(options) is { } command)
     {
