@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Connections;
 using NetworkBackend.Api.Files.Reading;
 using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Api.Start.Tls;
+using NetworkBackend.Api.Start.Warming;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Web.Layout;
 
@@ -83,6 +84,11 @@ internal static class ProcessStartup
         if (options.ImportWordpress is not null)
         {
             builder.Services.AddHostedService<WordPressImporter>();
+        }
+
+        if (options.HasGateway && !WarmUp.IsSkipped)
+        {
+            WarmUp.AddTo(builder.Services);
         }
 
         builder.ConfigureLogging(options);

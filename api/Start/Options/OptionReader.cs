@@ -12,13 +12,14 @@ internal sealed class OptionReader
 {
     private const string Prefix = "NETWORK_";
 
-    // Read by FailurePoint, ProcessClock and OutageLimits, in builds that have them.
+    // Read by FailurePoint, ProcessClock, OutageLimits and WarmUp, in builds that have them.
     private static readonly string[] ofTestBuilds =
     [
         "NETWORK_FAILURE_POINT",
         "NETWORK_CLOCK_STARTS",
         "NETWORK_CLOCK_SHIFT",
         "NETWORK_OUTAGE_PATIENT",
+        "NETWORK_SKIP_WARM_UP",
     ];
 
     /// <summary>

@@ -17,6 +17,7 @@ internal sealed class Server : IServed, IAsyncDisposable
 
     private const string ClockShift = "NETWORK_CLOCK_SHIFT";
     private const string Patient = "NETWORK_OUTAGE_PATIENT";
+    private const string SkipWarmUp = "NETWORK_SKIP_WARM_UP";
 
     // Its input closes when this process is gone; a line on it says that there is nothing left to end. A number that
     // another process or a thread has got by then, which began at another time, is left alone.
@@ -69,6 +70,10 @@ internal sealed class Server : IServed, IAsyncDisposable
     /// </summary>
     public static IReadOnlyDictionary<string, string> OnRealClock { get; } =
         new Dictionary<string, string> { [ClockShift] = "" };
+
+    /// <summary>The environment of a server that warms up, as outside the tests.</summary>
+    public static IReadOnlyDictionary<string, string> WithWarmUp { get; } =
+        new Dictionary<string, string> { [SkipWarmUp] = "" };
 
     /// <summary>Where it answers.</summary>
     public Uri Address => new(Line("Answers on"));
@@ -353,6 +358,7 @@ internal sealed class Server : IServed, IAsyncDisposable
         {
             start.Environment.TryAdd(ClockShift, $"{TestClock.Shift:c}");
             start.Environment.TryAdd(Patient, "1");
+            start.Environment.TryAdd(SkipWarmUp, "1");
         }
         else
         {

@@ -29,6 +29,11 @@ public class CommandsPerHandler
         ["SignInPages.SignOut"] = "One for each session of the browser, which keeps them until all have ended.",
         ["TodayPages.Count"] = "One for each head count, so that a refused one does not stop the others.",
 
+        // No command is sent: these open pages through the method that also handles forms.
+        ["PageWarmUp.RenderDeskOfLatestActivity"] = "Opens an organiser's first page, then the activity's.",
+        ["PageWarmUp.RenderDeskOfLatestResponses"] = "Opens one page for each response.",
+        ["PageWarmUp.RenderDeskPages"] = "Opens the most used pages one after the other.",
+
         // At most one of the commands changes anything.
         ["ClosingAnswers.Answer"] = "After a failure, the question is shown again with its dry runs.",
         ["ClosingQuestion.WithPeopleAndGuests"] = "Dry runs, which find whom a cancellation would affect.",
