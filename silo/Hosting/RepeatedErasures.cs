@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Removals;
@@ -82,11 +83,14 @@ internal sealed partial class RepeatedErasures(
             Erasure.Person => $"{grains.Person(new(erasure.ErasedId)).GetGrainId()}",
             Erasure.Picture => $"{grains.Picture(new(erasure.ErasedId)).GetGrainId()}",
             Erasure.File => $"{grains.File(new(erasure.ErasedId)).GetGrainId()}",
+            Erasure.ExternalId when ExternalItems.KindOf(erasure.ErasedId) == "off" =>
+                $"{grains.Offering(new(erasure.ErasedId)).GetGrainId()}",
+            Erasure.ExternalId => $"{grains.Activity(new(erasure.ErasedId)).GetGrainId()}",
             _ => $"{grains.Activity(new(erasure.ActivityOrStream)).GetGrainId()}",
         };
         Removal step = erasure.Kind switch
         {
-            Erasure.Text or Erasure.Replaced => new("text-erased"),
+            Erasure.Text or Erasure.Replaced or Erasure.ExternalId => new("text-erased"),
             _ when Erasure.NoteKinds.Contains(erasure.Kind) => new("note-erased", erasure.ErasedId),
             _ => new($"{erasure.Kind}-erased", erasure.ErasedId),
         };

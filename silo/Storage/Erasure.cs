@@ -19,6 +19,9 @@ internal sealed record Erasure(long SequenceNumber, string Kind, string Activity
     public const string Picture = "picture";
     public const string File = "file";
 
+    /// <summary>The id that a program has for an offering or an activity.</summary>
+    public const string ExternalId = "external";
+
     /// <summary>Stands for an empty owner in <c>erased.log</c>.</summary>
     public const string NoOwner = "-";
 

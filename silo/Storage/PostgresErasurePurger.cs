@@ -60,8 +60,8 @@ internal sealed partial class PostgresErasurePurger(
     /// </summary>
     public static ImmutableArray<string> ErasableTables { get; } =
     [
-        "activity_row", "attention", "calendar_poll", "centre_row", "command", "consultation_row", "content", "evaluation_turn", "file",
-        "grain_state", "identity", "key_label", "left_registrant", "member_row", "network_row",
+        "activity_row", "attention", "calendar_poll", "centre_row", "command", "consultation_row", "content", "evaluation_turn",
+        "external_item", "file", "grain_state", "identity", "key_label", "left_registrant", "member_row", "network_row",
         "person", "picture", "recent_erasure", "registrant", "search_document", "sign_in_address", "unsaved_text", "watched",
     ];
 

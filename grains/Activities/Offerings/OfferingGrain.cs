@@ -140,7 +140,8 @@ internal sealed partial class OfferingGrain(
             command,
             erased,
             it => it.RedactTextsAfterEnd(command.By, hashed, reason, Clock.GetUtcNow()),
-            cancellation
+            cancellation,
+            ExternalItems.EraseStatement(IdText)
         );
     }
 
@@ -439,14 +440,15 @@ internal sealed partial class OfferingGrain(
         Command command,
         OfferingFacts facts,
         Func<Offering, Decision<OfferingEvent>> decide,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        params ImmutableArray<Statement> otherErasures
     )
     {
         var texts = OfferingTexts.ToStoredTexts(facts);
         AppendExtras extras = AppendExtras.None with
         {
             Texts = texts,
-            ExtraStatements = [EraseOtherTextsStatement(texts.Select(it => it.Hash))],
+            ExtraStatements = [EraseOtherTextsStatement(texts.Select(it => it.Hash)), .. otherErasures],
         };
         var outcome = await Record(command, it => it.WithHostNotice(decide(it)), extras, cancellation);
         return await outcome.Then(it => LoadView(it, command.By, cancellation));

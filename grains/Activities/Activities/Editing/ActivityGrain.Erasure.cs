@@ -1,3 +1,4 @@
+using NetworkBackend.Agendas;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;
 
@@ -66,7 +67,13 @@ internal sealed partial class ActivityGrain : IActivityErasure
             );
             extras = extras with
             {
-                ExtraStatements = [.. extras.ExtraStatements, .. loose.Keys.Select(DeleteUnlessQueued), .. pictures],
+                ExtraStatements =
+                [
+                    .. extras.ExtraStatements,
+                    .. loose.Keys.Select(DeleteUnlessQueued),
+                    .. pictures,
+                    ExternalItems.EraseStatement(IdText),
+                ],
             };
             ActivityRedacted redacted = new(replaced, reason)
             {

@@ -14,7 +14,7 @@ public class KnowingEveryTable
     /// </summary>
     private const string NothingToErase = """
         activity_label activity_notice attendance audit_row authority_row change consultation_declined consultation_party due erasure
-        evaluation_result external_item external_update feed_entry feed_row former_region file_part file_use hearing_seen imported_key installation journal journal_head key_row key_use mail
+        evaluation_result external_update feed_entry feed_row former_region file_part file_use hearing_seen imported_key installation journal journal_head key_row key_use mail
         centre_mail consultation_label follow_up mail_position
         member_change membership membership_row membership_version mention merge_proposal network_count network_removal
         notice offering_row old_address opening_hours organisation organisation_number orleansquery page_text picture_use proceedings_part push_request
