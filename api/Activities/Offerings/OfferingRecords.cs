@@ -123,6 +123,7 @@ internal abstract partial record OfferingFields : WeeklyRequest
 internal sealed record OfferingChange : OfferingFields
 {
     private const int MaxYears = 100;
+    private const int MaxNotes = 500;
 
     /// <summary>Optional. If present, it must be the id in the URL.</summary>
     public OfferingId? Id { get; init; }
@@ -145,6 +146,10 @@ internal sealed record OfferingChange : OfferingFields
     /// <summary>Ignored. Numbers are noted for each date.</summary>
     [MaxLength(MaxYears * 366)]
     public ImmutableArray<OfferingCountRecord> Came { get; init; } = [];
+
+    /// <summary>Ignored. A note is written for each date.</summary>
+    [MaxLength(MaxNotes)]
+    public ImmutableArray<OfferingNoteRecord> Notes { get; init; } = [];
 
     /// <summary>
     /// The field that asks for a change which this request cannot make, and what to do instead; null for none.
@@ -177,6 +182,7 @@ internal sealed record OfferingChange : OfferingFields
 [FixedField("state", "use POST …/publish, …/pause or …/end")]
 [FixedField("publish", "use POST …/publish")]
 [FixedField("came", "use PUT …/dates/{date}")]
+[FixedField("notes", "use PUT …/dates/{date}")]
 internal sealed partial record OfferingPatch : IMergePatch
 {
     /// <summary>The day on which somebody last checked all this. A change is no check.</summary>
@@ -278,6 +284,14 @@ internal sealed record OfferingYearRecord(int Year, int People, int Days);
 /// <param name="People">The number.</param>
 internal sealed record OfferingCountRecord([property: StringLength(10)] string Date, int People);
 
+/// <summary>A public line about one date, such as where to meet.</summary>
+/// <param name="Date">The day.</param>
+/// <param name="Note">The line.</param>
+internal sealed record OfferingNoteRecord(
+    [property: StringLength(10)] string Date,
+    [property: StringLength(DateNoteLimits.Text)] string Note
+);
+
 /// <summary>A group, drop-in or course of a centre.</summary>
 [TextsOf<OfferingFacts>, TextsOf<OfferingPlace>]
 internal sealed partial record OfferingResponse(
@@ -318,6 +332,9 @@ internal sealed partial record OfferingResponse(
 
     /// <summary>The networks on whose pages and in whose agendas it appears.</summary>
     public ImmutableArray<NetworkId> ShownIn { get; init; } = [];
+
+    /// <summary>The notes about single dates, earliest first. Each is erased two days after its date.</summary>
+    public ImmutableArray<OfferingNoteRecord> Notes { get; init; } = [];
 
     public static OfferingResponse Of(OfferingView view)
     {
@@ -361,6 +378,12 @@ internal sealed partial record OfferingResponse(
         {
             Tag = EntityTag.Of(view.Version),
             ShownIn = facts.ShownIn ?? [],
+            Notes =
+            [
+                .. from note in facts.Notes
+                where note.Text is not null
+                select new OfferingNoteRecord(DayAttribute.FormatDay(note.Day), note.Text!),
+            ],
             Location = LocationRecord.From(facts.Place.Location),
         }
             .WithTextsOf(facts)

@@ -89,6 +89,18 @@ public sealed class WritingANoteAboutADate(RunningGateway gateway) : IAsyncLifet
     }
 
     [Fact]
+    public async Task an_offering_has_its_notes_and_can_be_sent_back_with_them()
+    {
+        await gateway.Operator.Put(DatePath, new { note = Note }, IfMatch.Any).IsStatus(200);
+        var read = await gateway.Public.Get($"/v1/offerings/{_id}");
+
+        var sent = await gateway.Operator.Put($"/v1/offerings/{_id}", read.Json, IfMatch.Any).IsStatus(200);
+
+        var note = Assert.Single(sent.Json.GetProperty("notes").EnumerateArray());
+        Assert.Equal((_day, Note), (note.GetProperty("date").GetString(), note.GetProperty("note").GetString()));
+    }
+
+    [Fact]
     public async Task a_note_with_a_telephone_number_waits_for_the_check_for_personal_data()
     {
         await _kari.Press(Save, ("dato", _day), ("beskjed", $"{Note}. Ring Kari på 912 34 567"));
