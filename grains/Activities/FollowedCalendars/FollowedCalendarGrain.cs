@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using NetworkBackend.Centres;
 using NetworkBackend.Shared.Calendars;
 
@@ -11,18 +10,14 @@ namespace NetworkBackend.FollowedCalendars;
 /// Not reentrant, so that a poll never overtakes an answer. Once begun, a call goes on without its caller.
 /// </remarks>
 [GrainType("calendar")]
-internal sealed partial class FollowedCalendarGrain(
+internal sealed class FollowedCalendarGrain(
     IJournal<FollowedCalendar, FollowedCalendarEvent> journal,
     CalendarPolls polls,
-    CalendarFetcher fetcher,
+    CalendarPoller poller,
     CalendarLookup lookup,
-    TimeProvider clock,
-    ILogger<FollowedCalendarGrain> log
+    TimeProvider clock
 ) : EventSourcedGrain<FollowedCalendar, FollowedCalendarEvent>(journal), IFollowedCalendarGrain
 {
-    /// <summary>A submitted preview needs the calendar several times, and fetches it once.</summary>
-    private static readonly TimeSpan freshFor = TimeSpan.FromSeconds(20);
-
     private CalendarContents? _contents;
 
     private OrganisationId Centre => new(IdText);
@@ -30,7 +25,7 @@ internal sealed partial class FollowedCalendarGrain(
     /// <summary>Not the server, whose cancellations a restore does not repeat.</summary>
     private Caller Editor => new(Person: null, Centre, Role.Editor, Scopes: [], Key: null);
 
-    private CalendarSender Sender => new(GrainFactory, Centre, Editor);
+    private DateOnly Today => Oslo.DayOf(clock.Now());
 
     public async Task<Refusal?> Follow(Command command, string address, CancellationToken cancellation)
     {
@@ -39,18 +34,13 @@ internal sealed partial class FollowedCalendarGrain(
             return refusal;
         }
 
-        if (CalendarFetcher.ParseAddress(address) is not { } url)
+        var storing = await poller.TryAddress(Centre, address);
+        if (!storing.Succeeded)
         {
-            return FollowedCalendarRefusals.NotAnAddress;
+            return storing.Refusal;
         }
 
-        var contents = await fetcher.Read(url);
-        if (!contents.Succeeded)
-        {
-            return contents.Refusal;
-        }
-
-        var extras = AppendExtras.None with { ExtraStatements = [polls.StoreAddress(Centre, url, clock.Now())] };
+        var extras = AppendExtras.None with { ExtraStatements = [storing.Value] };
         var followed = await Record(command, _ => new CalendarFollowed(), extras, CancellationToken.None);
         _contents = null;
         return followed.Refusal;
@@ -107,27 +97,9 @@ internal sealed partial class FollowedCalendarGrain(
             return review.Refusal;
         }
 
-        CalendarAnswerer answerer = new(new(GrainFactory, Centre, command.By), review.Value.Places, answers);
-        List<RefusedCalendarRow> refused = [];
-        foreach (var proposal in review.Value.Proposals)
-        {
-            foreach (var reading in answerer.ReadingsToAnswer(proposal))
-            {
-                var link = await answerer.Answer(proposal, reading);
-                if (link.Succeeded)
-                {
-                    await RecordIfNew(command.By, it => it.Link([link.Value]));
-                }
-                else
-                {
-                    refused.Add(new(proposal.Row.Title, link.Refusal));
-                }
-            }
-        }
-
-        await RecordIfNew(command.By, it => it.Decline(answerer.DeclinedKeys(review.Value.Proposals)));
+        var refused = await ProgrammeFor(command.By).Answer(review.Value, answers);
         await FollowContents(_contents!);
-        return refused.Distinct().ToImmutableArray();
+        return refused;
     }
 
     public async Task PollIfDue(CancellationToken cancellation)
@@ -157,44 +129,24 @@ internal sealed partial class FollowedCalendarGrain(
 
     private async Task<Outcome<CalendarReview>> Poll()
     {
-        var contents = await ReadContents();
+        var contents = await poller.Read(Centre, _contents);
         _contents = contents.Value;
         if (contents.Succeeded)
         {
             return await FollowContents(contents.Value);
         }
 
-        if (!CalendarFetcher.WasHeldBack(contents.Refusal))
+        var poll = CalendarFetcher.WasHeldBack(contents.Refusal)
+            ? null
+            : await poller.NoteFailure(Centre, contents.Refusal);
+        if (poll is not null && poll.IsInDoubt())
         {
-            await NoteFailure(contents.Refusal);
+            await ProgrammeFor(Editor).MarkAsUnconfirmed(Today);
         }
 
         return contents.Refusal;
     }
 
-    private async Task NoteFailure(Refusal refusal)
-    {
-        NotRead(Centre, refusal.Code);
-        var poll = await ReadPoll() with { Failed = clock.Now() };
-        await polls.Save(Centre, poll, clock.Now());
-        foreach (var link in poll.IsInDoubt() ? Committed.LinksInUse(Oslo.DayOf(clock.Now())) : [])
-        {
-            await Sender.SetUnconfirmed(link, isUnconfirmed: true);
-        }
-    }
-
-    private async Task<Outcome<CalendarContents>> ReadContents()
-    {
-        if (_contents is not null && (clock.Now() - _contents.ReadAt).Duration() < freshFor)
-        {
-            return _contents;
-        }
-
-        var address = await polls.ReadAddress(Centre);
-        return address is null ? FollowedCalendarRefusals.AddressLost : await fetcher.Read(address);
-    }
-
-    /// <summary>Each step is recorded before the next one builds on it, and is harmless to repeat.</summary>
     private async Task<Outcome<CalendarReview>> FollowContents(CalendarContents contents)
     {
         if (await lookup.Load(Editor, Centre, contents.Today) is not { } programme)
@@ -202,23 +154,8 @@ internal sealed partial class FollowedCalendarGrain(
             return CentreRefusals.Closed;
         }
 
-        CalendarFollower follower = new(Sender, contents);
-        await RecordIfNew(Editor, it => it.Link(Continuations.Find(it, contents)));
-        foreach (var date in new UnfollowedEntries(Committed, contents, programme.Items).AddedDates())
-        {
-            if (await follower.Add(date) is { } link)
-            {
-                await RecordIfNew(Editor, it => it.Link([link]));
-            }
-        }
-
-        var followed = await follower.FollowAll(Committed.Links);
-        await RecordIfNew(Editor, it => it.Link(followed.Select(one => one.Link).OfType<CalendarLink>()));
-        await RecordIfNew(Editor, it => it.Release(followed.Where(one => one.Link is null).Select(one => one.Item)));
-        var offers = await follower.CompareAll(new UnfollowedEntries(Committed, contents, programme.Items).Offers());
-        var review = CalendarReview.Of(followed.Select(it => it.Proposal).Concat(offers), programme.Places);
-        var poll = await ReadPoll();
-        await polls.Save(Centre, poll.AfterReading(contents.ReadAt, review.Questions), clock.Now());
+        var review = await ProgrammeFor(Editor).Follow(contents, programme);
+        await poller.NoteSuccess(Centre, contents, review);
         return review;
     }
 
@@ -231,14 +168,11 @@ internal sealed partial class FollowedCalendarGrain(
         }
 
         _contents = null;
-        foreach (var link in Committed.Links.Where(it => !it.IsOver(Oslo.DayOf(clock.Now()))))
-        {
-            await Sender.SetUnconfirmed(link, isUnconfirmed: false);
-        }
-
-        await RecordIfNew(Editor, it => it.Release(it.Links.Select(link => link.Item)));
+        await ProgrammeFor(Editor).ReleaseAll(Today);
         await polls.Delete(Centre, clock.Now());
     }
+
+    private LinkedProgramme ProgrammeFor(Caller by) => new(GrainFactory, Centre, by, () => Committed, RecordIfNew);
 
     private async Task RecordIfNew(Caller by, Func<FollowedCalendar, Decision<FollowedCalendarEvent>> decide)
     {
@@ -247,8 +181,6 @@ internal sealed partial class FollowedCalendarGrain(
             await Record(CalendarSender.NewCommand(by), decide, AppendExtras.SkipIfNoEvents, CancellationToken.None);
         }
     }
-
-    private async Task<CalendarPoll> ReadPoll() => await polls.Read(Centre, CancellationToken.None) ?? new(clock.Now());
 
     private Refusal? CheckIsEditor(Caller by)
     {
@@ -261,7 +193,4 @@ internal sealed partial class FollowedCalendarGrain(
         var isCentre = (await GrainFactory.CentreQueries.Missing([Centre], cancellation)).IsEmpty;
         return FollowedCalendar.CheckCentre(isCentre, isCentre && await GrainFactory.IsClosed(Centre, cancellation));
     }
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "The calendar of {Centre} could not be read: {Code}")]
-    private partial void NotRead(OrganisationId centre, string code);
 }

@@ -48,7 +48,7 @@ internal static class WeeklyChanges
                 added.Remove(continuation);
             }
 
-            var lastDay = continuation is null ? Earlier(time.Until, first.AddDays(-1)) : continuation.Until;
+            var lastDay = continuation is null ? EarlierLastDay(time.Until, first.AddDays(-1)) : continuation.Until;
             times.Add(time with { Until = lastDay });
         }
 
@@ -89,7 +89,7 @@ internal static class WeeklyChanges
         let bounded = time with
         {
             From = time.From ?? week.From,
-            Until = Earlier(time.Until, week.Until),
+            Until = EarlierLastDay(time.Until, week.Until),
         }
         select StartNoEarlierThan(bounded, week.From);
 
@@ -120,5 +120,6 @@ internal static class WeeklyChanges
 
     private static WeeklyTimes WeekWithOnly(WeeklyTime time) => WeeklyTimes.None with { Times = [time] };
 
-    private static DateOnly? Earlier(DateOnly? one, DateOnly? other) => new[] { one, other }.Min();
+    /// <summary>Null stands for no last day.</summary>
+    private static DateOnly? EarlierLastDay(DateOnly? one, DateOnly? other) => new[] { one, other }.Min();
 }

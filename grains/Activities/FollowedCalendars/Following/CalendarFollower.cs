@@ -65,7 +65,7 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
         reading = reading.Observing(item);
         return reading.Presence == LinkPresence.Present
             ? await FollowPresent(reading, item)
-            : await AskAboutAbsent(reading, item);
+            : await FollowAbsent(reading, item);
     }
 
     private async Task<FollowedLink> FollowPresent(LinkReading reading, ProgrammeItem item)
@@ -84,7 +84,7 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
         var isSettled = followed.Value is { Waiting.IsEmpty: true } && !reading.UnansweredTexts.Any();
         if (!isSettled)
         {
-            return await Ask(reading, item);
+            return await ProposeToStaff(reading, item);
         }
 
         var row = reading.Link.Keys.IsEmpty ? null : CalendarProposal.ForLink(reading, item, noDifference);
@@ -92,7 +92,7 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
     }
 
     /// <summary>Absence cancels nothing. Only an entry that says it is private takes its item along.</summary>
-    private async Task<FollowedLink> AskAboutAbsent(LinkReading reading, ProgrammeItem item)
+    private async Task<FollowedLink> FollowAbsent(LinkReading reading, ProgrammeItem item)
     {
         var link = reading.Link;
         if (reading.Presence == LinkPresence.Private)
@@ -110,10 +110,10 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
             await sender.SetUnconfirmed(link, isUnconfirmed: true);
         }
 
-        return await Ask(reading, item);
+        return await ProposeToStaff(reading, item);
     }
 
-    private async Task<FollowedLink> Ask(LinkReading reading, ProgrammeItem item)
+    private async Task<FollowedLink> ProposeToStaff(LinkReading reading, ProgrammeItem item)
     {
         var comparison = await sender.Compare(reading.Answered(isTicked: true));
         return new(item.Id, reading.Link, CalendarProposal.ForLink(reading, item, comparison));

@@ -88,7 +88,10 @@ internal sealed partial class OfferingGrain
 
         var plan = ReconciliationPlan.Of(reconciliation, comparison.Value, changedBySender);
         plan = reconciler.ReportWithheldAddress(plan, stored);
-        if (reconciler.Publishes(plan) && await CheckOwnerIsActiveCentre(Committed.Owner, cancellation) is { } closed)
+        if (
+            reconciler.MakesOfferingVisible(plan)
+            && await CheckOwnerIsActiveCentre(Committed.Owner, cancellation) is { } closed
+        )
         {
             return closed;
         }

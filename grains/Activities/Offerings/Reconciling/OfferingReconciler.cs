@@ -124,8 +124,8 @@ internal sealed class OfferingReconciler(
         return fields.Contains(ProgrammeField.Dates) ? facts with { Times = Schedule.ApplyDates(facts.Times) } : facts;
     }
 
-    /// <summary>True if the plan shows the offering to people again, which a closed centre cannot do.</summary>
-    public bool Publishes(ReconciliationPlan plan) =>
+    /// <summary>A closed centre can neither publish a draft nor bring back what has ended.</summary>
+    public bool MakesOfferingVisible(ReconciliationPlan plan) =>
         plan.Applied.Contains(ProgrammeField.State) && TargetState is OfferingState.Published or OfferingState.Paused;
 
     /// <param name="prepared">The result of <see cref="Apply"/>; null if no fact changes.</param>
