@@ -17,6 +17,9 @@ internal sealed class ExternalProgrammeEndpoints : IEndpoints
         "Use an `externalId` of 1 to 500 characters without control characters, such as the item's number."
     );
 
+    private static readonly WantedOffering endedOffering = new() { State = WantedState.Ended };
+    private static readonly WantedActivity endedActivity = new() { State = WantedState.Ended };
+
     public static ApiChapter Chapter { get; } =
         new("External programme", "Offerings and activities of your own system, kept up to date under your ids.");
 
@@ -37,116 +40,118 @@ internal sealed class ExternalProgrammeEndpoints : IEndpoints
             .WithOperation(ExternalProgrammeOperations.ListActivities);
     }
 
-    private static async Task<ApiResult<ExternalItemResponse>> PutOffering(
+    private static Task<ApiResult<ExternalItemResponse>> PutOffering(
         OrganisationId owner,
         string externalId,
         Write<ExternalOfferingRequest> write,
         IGrainFactory grains,
         HttpContext http
-    )
-    {
-        var body = write.Body;
-        var key = KeyOf(http, write.DeriveId<OfferingId>("off").Value, body.Adopt?.Value);
-        if ((CheckExternalId(key) ?? body.Check()) is { } problem)
-        {
-            return problem;
-        }
+    ) =>
+        Put(
+            KeyOf(http, write.DeriveId<OfferingId>("off").Value, write.Body.Adopt?.Value),
+            write.Body.Check(),
+            key =>
+                grains
+                    .ExternalProgramme(owner)
+                    .SendOffering(write.Command, key, write.Body.ToWanted(), http.RequestAborted),
+            "/v1/offerings"
+        );
 
-        var outcome = await grains
-            .ExternalProgramme(owner)
-            .SendOffering(write.Command, key, body.ToWanted(), http.RequestAborted);
-        var result = ToResult(outcome, key, "/v1/offerings");
-        return result with { Problem = result.Problem.WithFieldNamedByRefusal(outcome.Refusal) };
-    }
-
-    private static async Task<ApiResult<ExternalItemResponse>> PutActivity(
+    private static Task<ApiResult<ExternalItemResponse>> PutActivity(
         OrganisationId owner,
         string externalId,
         Write<ExternalActivityRequest> write,
         IGrainFactory grains,
         HttpContext http
-    )
-    {
-        var body = write.Body;
-        var key = KeyOf(http, write.DeriveId<ActivityId>("act").Value, body.Adopt?.Value);
-        if ((CheckExternalId(key) ?? body.Check()) is { } problem)
-        {
-            return problem;
-        }
+    ) =>
+        Put(
+            KeyOf(http, write.DeriveId<ActivityId>("act").Value, write.Body.Adopt?.Value),
+            write.Body.Check(),
+            key =>
+                grains
+                    .ExternalProgramme(owner)
+                    .SendActivity(write.Command, key, write.Body.ToWanted(), http.RequestAborted),
+            "/v1/activities"
+        );
 
-        var outcome = await grains
-            .ExternalProgramme(owner)
-            .SendActivity(write.Command, key, body.ToWanted(), http.RequestAborted);
-        return ToResult(outcome, key, "/v1/activities");
-    }
-
-    private static async Task<ApiResult<NoContent>> DeleteOffering(
+    private static Task<ApiResult<NoContent>> DeleteOffering(
         OrganisationId owner,
         string externalId,
         Write<Nothing> write,
         IGrainFactory grains,
         HttpContext http
-    )
-    {
-        var key = KeyOf(http, write.DeriveId<OfferingId>("off").Value, adoptedId: null);
-        if (CheckExternalId(key) is { } problem)
-        {
-            return problem;
-        }
+    ) =>
+        Delete(KeyOf(http, write.DeriveId<OfferingId>("off").Value, adoptedId: null), key =>
+            grains.ExternalProgramme(owner).SendOffering(write.Command, key, endedOffering, http.RequestAborted)
+        );
 
-        WantedOffering ended = new() { State = WantedState.Ended };
-        var outcome = await grains
-            .ExternalProgramme(owner)
-            .SendOffering(write.Command, key, ended, http.RequestAborted);
-        return outcome.ToResult(_ => NoContent.Instance);
-    }
-
-    private static async Task<ApiResult<NoContent>> DeleteActivity(
+    private static Task<ApiResult<NoContent>> DeleteActivity(
         OrganisationId owner,
         string externalId,
         Write<Nothing> write,
         IGrainFactory grains,
         HttpContext http
+    ) =>
+        Delete(KeyOf(http, write.DeriveId<ActivityId>("act").Value, adoptedId: null), key =>
+            grains.ExternalProgramme(owner).SendActivity(write.Command, key, endedActivity, http.RequestAborted)
+        );
+
+    private static Task<ApiResult<ListResponse<ExternalItemSummaryResponse>>> ListOfferings(
+        OrganisationId owner,
+        ExternalItemFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => List(grains.ExternalProgramme(owner), caller, filter, ofActivities: false, cancellation);
+
+    private static Task<ApiResult<ListResponse<ExternalItemSummaryResponse>>> ListActivities(
+        OrganisationId owner,
+        ExternalItemFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => List(grains.ExternalProgramme(owner), caller, filter, ofActivities: true, cancellation);
+
+    private static async Task<ApiResult<ExternalItemResponse>> Put(
+        ExternalItemKey key,
+        Problem? problemWithBody,
+        Func<ExternalItemKey, Task<Outcome<ExternalItemResult>>> send,
+        string collection
     )
     {
-        var key = KeyOf(http, write.DeriveId<ActivityId>("act").Value, adoptedId: null);
+        if ((CheckExternalId(key) ?? problemWithBody) is { } problem)
+        {
+            return problem;
+        }
+
+        var outcome = await send(key);
+        var result = ToResult(outcome, key, collection);
+        return result with { Problem = result.Problem.WithFieldNamedByRefusal(outcome.Refusal) };
+    }
+
+    private static async Task<ApiResult<NoContent>> Delete(
+        ExternalItemKey key,
+        Func<ExternalItemKey, Task<Outcome<ExternalItemResult>>> end
+    )
+    {
         if (CheckExternalId(key) is { } problem)
         {
             return problem;
         }
 
-        WantedActivity ended = new() { State = WantedState.Ended };
-        var outcome = await grains
-            .ExternalProgramme(owner)
-            .SendActivity(write.Command, key, ended, http.RequestAborted);
+        var outcome = await end(key);
         return outcome.ToResult(_ => NoContent.Instance);
     }
 
-    private static async Task<ApiResult<ListResponse<ExternalItemSummaryResponse>>> ListOfferings(
-        OrganisationId owner,
-        ExternalItemFilter filter,
+    private static async Task<ApiResult<ListResponse<ExternalItemSummaryResponse>>> List(
+        IExternalProgrammeGrain programme,
         Caller caller,
-        IGrainFactory grains,
+        ExternalItemFilter filter,
+        bool ofActivities,
         CancellationToken cancellation
     )
     {
-        var found = await grains
-            .ExternalProgramme(owner)
-            .List(caller, filter.ToQuery(ofActivities: false), cancellation);
-        return found.ToResult(items => filter.Page.ToListResponse(items, it => it.Id, ExternalItemSummaryResponse.Of));
-    }
-
-    private static async Task<ApiResult<ListResponse<ExternalItemSummaryResponse>>> ListActivities(
-        OrganisationId owner,
-        ExternalItemFilter filter,
-        Caller caller,
-        IGrainFactory grains,
-        CancellationToken cancellation
-    )
-    {
-        var found = await grains
-            .ExternalProgramme(owner)
-            .List(caller, filter.ToQuery(ofActivities: true), cancellation);
+        var found = await programme.List(caller, filter.ToQuery(ofActivities), cancellation);
         return found.ToResult(items => filter.Page.ToListResponse(items, it => it.Id, ExternalItemSummaryResponse.Of));
     }
 
