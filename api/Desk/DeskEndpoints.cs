@@ -89,7 +89,7 @@ internal static partial class DeskEndpoints
             )
             {
                 SuccessMessage = words.SuccessMessageFor(request.Query[DeskResponse.DoneParameter].ToString()),
-                ChangedDays = DayRange.Parse(request.Query[DayRange.Parameter]),
+                ChangesToShare = ChangeScope.Parse(name => request.Query[name]),
                 SubmittedFields = form,
                 LanguageInUrl = language.LanguageInUrl,
                 PageUrl = LanguageCookie.UrlWithoutLanguage(request),

@@ -50,8 +50,8 @@ public sealed record PageQuery
     /// <summary>The first of seven days, as in <c>?uke=2027-W03</c> or <c>?uke=2027-01-20</c>.</summary>
     public DateOnly? Week { get; init; }
 
-    /// <summary>The days whose changes somebody has shared, as in <c>?dager=2027-01-13</c>.</summary>
-    public DayRange? ChangedDays { get; init; }
+    /// <summary>The changes that somebody has shared, as in <c>?dager=2027-01-13</c>.</summary>
+    public ChangeScope? SharedChanges { get; init; }
 
     /// <summary>What somebody looks for in a week, as in <c>?hva=grupper</c>; null for everything.</summary>
     public Sought? Sought { get; init; }
@@ -114,7 +114,7 @@ public sealed record PageQuery
             Year = ParseYear(value("ar")),
             Tag = value("merke")?.Trim() is { Length: > 0 and <= 200 } tag ? tag : null,
             Week = ParseWeekStart(value("uke")),
-            ChangedDays = DayRange.Parse(value(DayRange.Parameter)),
+            SharedChanges = ChangeScope.Parse(value),
             Sought = SoughtCategoryWords.Parse(value("hva")),
             IsJoint = value("felles") == "ja",
             IsPast = value("tidligere") == "ja",
@@ -172,7 +172,7 @@ public sealed record PageQuery
                 IsLiteral ? "ordrett=ja&" : "",
                 Place is { } place ? $"sted={Uri.EscapeDataString(place)}&" : "",
                 Week is { } week ? $"uke={FormatWeekStart(week)}&" : "",
-                ChangedDays is { } days ? $"{DayRange.Parameter}={days.Format()}&" : "",
+                SharedChanges is { } changes ? $"{changes.ToQuery()}&" : "",
                 Sought is { } sought ? $"hva={sought.Name}&" : ""
             )
             .TrimEnd('&');

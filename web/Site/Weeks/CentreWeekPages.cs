@@ -46,7 +46,7 @@ internal sealed class CentreWeekPages(IGrainFactory grains, PageRenderer rendere
             return SiteRefusals.NoSuchPage;
         }
 
-        var day = query.ChangedDays is { } changed ? DayToShow(changed, at.Today) : query.Week ?? at.Today;
+        var day = query.SharedChanges is { } changes ? DayToShow(changes.Days, at.Today) : query.Week ?? at.Today;
         if (!HasWeekOf(day, at.Today))
         {
             return new SitePage(Content: null, at.Links.CurrentWeekOf(centre));
@@ -55,7 +55,7 @@ internal sealed class CentreWeekPages(IGrainFactory grains, PageRenderer rendere
         var programme = await PublicDays.Load(grains, at, centre, DayRange.WeekOf(day), cancellation);
         CentreWeek week = new(at, programme, door)
         {
-            Notice = await LoadNotice(at, centre, query.ChangedDays, cancellation),
+            Notice = await ChangeNotice.Load(grains, at, centre, query.SharedChanges, cancellation),
         };
         var page = await renderer.RenderSitePage<CentreWeekPage>(at, week);
         return page with { HasScript = true };
@@ -64,11 +64,4 @@ internal sealed class CentreWeekPages(IGrainFactory grains, PageRenderer rendere
     /// <summary>A link to a long closing opens the week that is current, for as long as the closing lasts.</summary>
     private static DateOnly DayToShow(DayRange days, DateOnly today) =>
         DateOnly.FromDayNumber(Math.Clamp(today.DayNumber, days.First.DayNumber, days.Last.DayNumber));
-
-    private async Task<ChangeNotice?> LoadNotice(
-        SiteContext at,
-        OrganisationId centre,
-        DayRange? days,
-        CancellationToken cancellation
-    ) => days is null ? null : ChangeNotice.Describe(await PublicDays.Load(grains, at, centre, days, cancellation), at);
 }

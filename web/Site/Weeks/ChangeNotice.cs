@@ -11,16 +11,29 @@ namespace NetworkBackend.Web.Weeks;
 /// <param name="Path">The address of these days. It differs with the lines, because previews are cached by address.</param>
 public sealed record ChangeNotice(string Title, ImmutableArray<string> Lines, string Path)
 {
-    /// <summary>Null if nothing public has changed on the days.</summary>
-    internal static ChangeNotice? Describe(PublicDays days, SiteContext at)
+    /// <summary>Null without a scope, and if nothing public has changed in it.</summary>
+    internal static async Task<ChangeNotice?> Load(
+        IGrainFactory grains,
+        SiteContext at,
+        OrganisationId centre,
+        ChangeScope? scope,
+        CancellationToken cancellation
+    ) =>
+        scope is null ? null : Describe(await PublicDays.Load(grains, at, centre, scope.Days, cancellation), scope, at);
+
+    internal string ToPlainText(SiteContext at) =>
+        string.Join('\n', [Title, .. Lines, $"{at.Words.SeeChanges}: {at.PublicOrigin}{Path}"]);
+
+    private static ChangeNotice? Describe(PublicDays days, ChangeScope scope, SiteContext at)
     {
         var words = at.Words;
-        var special = days.Hours.Where(it => it.IsSpecial).ToArray();
+        var special = days.Hours.Where(it => it.IsSpecial && scope.Item is null).ToArray();
         var closed = special.Where(it => it.IsClosed).Select(it => it.Hours.Date).ToHashSet();
+        var rows = days.Rows.Where(it => scope.Includes(it.Occurrence));
         ImmutableArray<string> lines =
         [
             .. words.DescribeExceptionDays([.. special.Select(it => it.Hours)], at.Today),
-            .. days.Rows.Select(it => DescribeRow(it, closed.Contains(it.Day), days.Range, at)).OfType<string>(),
+            .. rows.Select(it => DescribeRow(it, closed.Contains(it.Day), days.Range, at)).OfType<string>(),
         ];
         if (lines.IsEmpty)
         {
@@ -41,12 +54,9 @@ public sealed record ChangeNotice(string Title, ImmutableArray<string> Lines, st
         return new(
             $"{label} {dates} {words.AtCentre} {at.NameOf(days.Centre)}",
             lines,
-            $"{at.Links.ChangesOf(days.Centre, days.Range)}&v={version}"
+            $"{at.Links.ChangesOf(days.Centre, scope)}&v={version}"
         );
     }
-
-    internal string ToPlainText(SiteContext at) =>
-        string.Join('\n', [Title, .. Lines, $"{at.Words.SeeChanges}: {at.PublicOrigin}{Path}"]);
 
     /// <summary>Null for a date as usual, and for one of the many that a long closing affects.</summary>
     private static string? DescribeRow(WeekRow row, bool isHouseClosed, DayRange range, SiteContext at)

@@ -17,7 +17,7 @@ internal static class WeekPaths
             $"{links.CurrentWeekOf(centre)}?uke={PageQuery.ToQueryValue(day)}";
 
         /// <summary>The week of the first of some days, with their changes on top and in its preview.</summary>
-        public string ChangesOf(OrganisationId centre, DayRange days) =>
-            $"{links.CurrentWeekOf(centre)}?{DayRange.Parameter}={days.Format()}";
+        public string ChangesOf(OrganisationId centre, ChangeScope scope) =>
+            $"{links.CurrentWeekOf(centre)}?{scope.ToQuery()}";
     }
 }

@@ -156,8 +156,8 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>A success message, if there is one.</summary>
     public string? SuccessMessage { get; init; }
 
-    /// <summary>The days that were just cancelled or closed, which the success message offers to share.</summary>
-    public DayRange? ChangedDays { get; init; }
+    /// <summary>What was just cancelled or closed, which the success message offers to share.</summary>
+    public ChangeScope? ChangesToShare { get; init; }
 
     /// <summary>An error message, if there is one.</summary>
     public string? ErrorMessage { get; init; }

@@ -103,7 +103,7 @@ public sealed record DeskResponse
     internal static DeskResponse Redirect(string address, DeskMessage? message = null) =>
         new()
         {
-            RedirectTo = message is null ? address : WithParameter(address, DoneParameter, message.Key),
+            RedirectTo = message is null ? address : WithQuery(address, $"{DoneParameter}={message.Key}"),
             ClearsUnsavedText = message is not null,
         };
 
@@ -111,16 +111,19 @@ public sealed record DeskResponse
     public const string DoneParameter = "gjort";
 
     /// <summary>The same redirect, whose success message offers to share what has changed on some days.</summary>
-    internal DeskResponse WithShareOffer(DateOnly first, DateOnly last) =>
+    /// <param name="first">The first of the days.</param>
+    /// <param name="last">The last of them.</param>
+    /// <param name="item">The id of the activity or offering, if nothing else has changed.</param>
+    internal DeskResponse WithShareOffer(DateOnly first, DateOnly last, string? item = null) =>
         this with
         {
-            RedirectTo = WithParameter(RedirectTo!, DayRange.Parameter, new DayRange(first, last).Format()),
+            RedirectTo = WithQuery(RedirectTo!, new ChangeScope(new(first, last), item).ToQuery()),
         };
 
-    private static string WithParameter(string address, string name, string value)
+    private static string WithQuery(string address, string query)
     {
         var pathAndQuery = address.Split('#')[0];
         var separator = pathAndQuery.Contains('?', StringComparison.Ordinal) ? '&' : '?';
-        return address.Insert(pathAndQuery.Length, $"{separator}{name}={value}");
+        return address.Insert(pathAndQuery.Length, $"{separator}{query}");
     }
 }

@@ -98,6 +98,23 @@ public sealed class SharingTheWeek(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task a_cancelled_course_is_shared_without_the_other_changes_of_its_weeks()
+    {
+        await Cancel(await _day.AddGroup("Kvinnegruppe", 11), daysLater: 7);
+        var course = await _day.AddActivity("Malekurs", 18, days: [1, 8]);
+        await Staff.Open($"{_day.Home}/aktiviteter/{course}");
+        await Staff.Press("Avlys");
+        await Staff.Press("Gå videre", ("avlyst-dag", "alle"));
+        await Staff.PressEnter(("grunn", "Sykdom"));
+
+        var lines = SharedText.Split('\n');
+        Assert.Equal(2, lines.Count(it => it.Contains("AVLYST: 18–20 Malekurs", StringComparison.Ordinal)));
+        Assert.DoesNotContain("Kvinnegruppe", SharedText, StringComparison.Ordinal);
+        await Staff.Open(lines[^1].Split(' ')[^1]);
+        Assert.DoesNotContain("Kvinnegruppe", Preview("description"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task a_closing_is_shared_as_closed()
     {
         await _day.AddGroup("Turgruppe", 11);

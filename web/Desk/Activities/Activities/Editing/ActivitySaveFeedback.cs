@@ -49,7 +49,7 @@ internal static class ActivitySaveFeedback
         var message = SuccessMessageFor(request, savedActivity);
         var redirect = DeskResponse.Redirect($"{page}{query}", message);
         return FindCancelledDays(request, savedActivity, message) is { } days
-            ? redirect.WithShareOffer(days.First, days.Last)
+            ? redirect.WithShareOffer(days.First, days.Last, savedActivity.Id.Value)
             : redirect;
     }
 
