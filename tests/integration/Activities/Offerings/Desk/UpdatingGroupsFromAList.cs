@@ -41,6 +41,35 @@ public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLife
         Assert.Equal("50 kr", (await _desk.Group("Middag")).Text("price"));
     }
 
+    [Theory]
+    [InlineData(7, 14, new[] { "1 11 Tur", "8 11 Tur", "17 12 Tur" })]
+    [InlineData(14, 7, new[] { "1 11 Tur", "10 12 Tur", "17 12 Tur" })]
+    [InlineData(null, 14, new[] { "1 11 Tur", "8 11 Tur", "17 12 Tur" })]
+    public async Task the_same_list_with_the_right_day_corrects_a_wrong_one(int? wrong, int right, string[] walks)
+    {
+        const string List = $"{Headings}Tur;torsdag 12-14\nMiddag;onsdag 15-17";
+        await _desk.Paste(List);
+        await (wrong is { } day ? _desk.Save(("gjelder-fra", Day(day))) : _desk.Save());
+
+        await _desk.Paste(List);
+        await _desk.Editor.Press("Les på nytt", ("gjelder-fra", Day(right)));
+        _desk.Editor.Shows("Uendret (1)");
+        await _desk.Save();
+
+        Assert.Equal(walks, (await _desk.Agenda(weeks: 3)).Where(it => it.EndsWith("Tur", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task the_day_of_other_new_times_does_not_put_off_an_earlier_change()
+    {
+        await _desk.PasteAndSave($"{Headings}Tur;torsdag 12-14");
+
+        await _desk.Paste($"{Headings}Tur;torsdag 12-14\nMiddag;fredag 15-17");
+        await _desk.Save(("gjelder-fra", Day(7)));
+
+        Assert.Equal(["2 15 Middag", "3 12 Tur", "10 12 Tur", "11 15 Middag"], await _desk.Agenda(weeks: 2));
+    }
+
     [Fact]
     public async Task next_terms_dates_leave_a_gap_after_this_terms_last_day()
     {

@@ -30,7 +30,11 @@ internal static class ImportHelp
                 words[
                     $"Velg når nye tider begynner, og trykk på **{words.UpdateProgramme}**. En gruppe som mangler i lista, blir stående til dere velger **{words.EndMissingRow}**.",
                     $"Vel når nye tider byrjar, og trykk på **{words.UpdateProgramme}**. Ei gruppe som manglar i lista, blir ståande til de vel **{words.EndMissingRow}**.",
-                    $"Choose when new times start, then press **{words.UpdateProgramme}**. A group that is missing from the list stays until you tick **{words.EndMissingRow}**."]),
+                    $"Choose when new times start, then press **{words.UpdateProgramme}**. A group that is missing from the list stays until you tick **{words.EndMissingRow}**."],
+                words[
+                    "Valgte du feil dato for de nye tidene? Lim inn den samme lista igjen, og velg den riktige.",
+                    "Valde du feil dato for dei nye tidene? Lim inn den same lista igjen, og vel den rette.",
+                    "If you chose the wrong date for the new times, paste the same list again and choose the right one."]),
             new(words[
                     "Gjøre lista klar",
                     "Gjere lista klar",

@@ -50,6 +50,9 @@ public sealed record ImportedList(string SourceText)
     /// <summary>The day that the preview suggests for new times.</summary>
     public DateOnly SuggestedTimesFrom { get; init; }
 
+    /// <summary>True if the list has just given groups new times, so that another day would move that change.</summary>
+    public bool CanCorrectTimesFrom { get; init; }
+
     /// <summary>True if a listed group has a last day that the list does not name.</summary>
     public bool HasGroupsThatRunOut { get; init; }
 

@@ -117,7 +117,8 @@ internal sealed class ListReading(IGrainFactory grains, DeskRequest request)
         var matches = matcher.Match(rows);
         var suggestedDay = WantedGroups.SuggestFirstDay(matches, Today);
         var chosenDay = request.HasField(ImportedList.TimesFromField) ? TimesFrom : null;
-        ListLines lines = new(request, list.SourceTextDigest, chosenDay ?? suggestedDay, knownPlaces);
+        FirstDayCorrection correction = new(matches, chosenDay, Today);
+        ListLines lines = new(request, list.SourceTextDigest, chosenDay ?? suggestedDay, correction, knownPlaces);
         ImmutableArray<ListLine> all =
         [
             .. await lines.Describe(matches, grains.OfferingImport(request.Organisation), cancellation),
@@ -131,7 +132,8 @@ internal sealed class ListReading(IGrainFactory grains, DeskRequest request)
         {
             Rows = rows,
             Lines = [.. all.Zip(ticked, (line, row) => line with { Preview = row })],
-            SuggestedTimesFrom = suggestedDay,
+            SuggestedTimesFrom = correction.CurrentDay ?? suggestedDay,
+            CanCorrectTimesFrom = correction.CurrentDay is not null,
             HasGroupsThatRunOut = matches.Any(WantedGroups.RunsOut),
         };
     }

@@ -123,6 +123,10 @@ internal sealed class ListSummaries(DeskContext at)
         var stored = match.Group!.Facts;
         return field switch
         {
+            ProgrammeField.Times when wanted.Times is { } times && !times.SequenceEqual(match.Times.Times) => new(
+                DescribeComingTimes(stored.Times),
+                DescribeComingTimes(stored.Times with { Times = times })
+            ),
             ProgrammeField.Times => new(DescribeComingTimes(stored.Times), DescribeTimes(match.Times)),
             ProgrammeField.Place => new(DescribePlace(stored.Place), DescribeListedPlace(match)),
             ProgrammeField.Price => new(stored.Price ?? Words.Free, wanted.Price is "" ? Words.Free : wanted.Price!),
