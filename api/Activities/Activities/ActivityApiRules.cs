@@ -162,8 +162,8 @@ internal static class ActivityApiRules
 
             - **The centre where the activity takes place is closed that day, or has shorter hours.** Staff move or
               cancel the day, or press *Go ahead anyway* on the activity's desk page.
-            - **The activity was created so that people can sign up for one date of a weekly offering, and that date of
-              the offering is cancelled.** Staff cancel the activity too, or restore that date.
+            - **The activity was created so that people can sign up for one date of a weekly offering, and goes on
+              although that date is cancelled.** Staff cancel the activity too, or restore that date.
             - **The centre whose premises the activity would use (the
               [host](/docs/manual/api/activities#partners-and-hosts)) has declined.** Staff choose another place, or the
               host agrees.

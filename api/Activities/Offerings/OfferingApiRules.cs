@@ -26,7 +26,8 @@ internal static class OfferingApiRules
               [notified](/docs/manual/api/activities#partners-and-hosts) when the times or `despiteClosing` change, and
               when the offering is paused or ended.
             - **Seats**: if people must sign up for one date, create an [activity](/docs/manual/api/activities) with the
-              offering's id in `offering`.
+              offering's id in `offering`. It moves with that date within the week, and its participants are notified.
+              It is cancelled if the date is, or if the offering is paused or ended, and returns with the date.
             - **Calendars** are at `/calendars/offerings/{id}.ics` and `/calendars/centres/{id}/offerings.ics`. A
               participant's family may see the calendar, and an offering's name can reveal a health problem. Calendar
               entries therefore have a generic title, such as "Gruppe" (group) or "Kurs" (course), and do not say why a

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using NetworkBackend.Offerings;
 using NetworkBackend.Weekly;
 
@@ -7,7 +8,7 @@ namespace NetworkBackend.Agendas;
 /// What the dates of others depend on, of a centre's house or of an offering. It has no reasons or titles.
 /// </summary>
 /// <param name="Centre">The centre, or the offering's owner.</param>
-/// <param name="Times">The opening hours or the offering's times, with the days that differ.</param>
+/// <param name="Times">The opening hours or the offering's times, with the days that differ. A paused one has none.</param>
 /// <param name="Town">The centre's town.</param>
 /// <param name="Region">The centre's region.</param>
 /// <param name="Address">The centre's visiting address.</param>
@@ -18,12 +19,21 @@ public sealed partial record WatchedFacts(
     string? Town = null,
     string? Region = null,
     string? Address = null
-);
+)
+{
+    /// <summary>The amounts in the offering's price; empty if it is free, and null if unknown.</summary>
+    [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Price { get; init; }
+
+    /// <summary>True if only the members of some networks see the offering.</summary>
+    [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsForMembers { get; init; }
+}
 
 /// <summary>A change to a centre's house or to an offering.</summary>
 /// <param name="Centre">The centre, or the offering's owner.</param>
 /// <param name="Offering">The offering; null if the house has changed.</param>
-/// <param name="Before">Null if the centre was closed down, or if no date of the offering differed.</param>
+/// <param name="Before">Null if the centre was closed down, or if the offering is new.</param>
 /// <param name="After">The same after the change.</param>
 /// <param name="IsCorrection">True if staff have said that the address only has a new spelling.</param>
 [GenerateSerializer, Immutable, Alias("watched-change")]

@@ -22,8 +22,8 @@ public enum OccurrenceState
 public enum OccurrenceCause
 {
     /// <summary>
-    /// Its organisers have cancelled it. An activity is in doubt if they have only cancelled the date of the offering
-    /// that it stands for.
+    /// Its organisers have cancelled it. An activity is in doubt if it goes on although the date of the offering
+    /// that it stands for is cancelled.
     /// </summary>
     CalledOff,
 

@@ -15,6 +15,7 @@ namespace NetworkBackend.Agendas;
 /// <param name="ClosedDays">Days of the offering on which its house is closed.</param>
 /// <param name="GoesOn">True if the offering goes on all the same on these days.</param>
 /// <param name="IsResumed">True if the offering becomes public with these times.</param>
+/// <param name="Price">The offering's new price; empty if it is free.</param>
 [GenerateSerializer, Immutable, Alias("planned-change")]
 public sealed partial record PlannedChange(
     OrganisationId Centre,
@@ -25,7 +26,8 @@ public sealed partial record PlannedChange(
     Overlap Overlap = Overlap.Ask,
     ImmutableArray<DateOnly>? ClosedDays = null,
     bool GoesOn = false,
-    bool IsResumed = false
+    bool IsResumed = false,
+    string? Price = null
 );
 
 /// <summary>An activity whose participants would be told of a change.</summary>

@@ -473,6 +473,10 @@ internal sealed partial record Activity
                         _ => ActivityHaltState.None,
                     },
                     CancelledBy = reshaped.Sender,
+                    ScheduleDoubts = ScheduleDoubts with
+                    {
+                        CancelledWithOffering = DaysCancelledWithOfferingAfter(reshaped),
+                    },
                     Format = reshaped.Format,
                     ReasonHash = reshaped.ReasonHash,
                     Facts = Facts! with

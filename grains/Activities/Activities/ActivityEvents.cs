@@ -234,6 +234,12 @@ internal sealed record ActivityReshaped(
     /// <summary>The resulting number of days that a certificate needs; null keeps it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? CertificateAfter { get; init; }
+
+    /// <summary>
+    /// If the activity follows its offering: all the days that return with their dates afterwards. Otherwise null.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<DroppedDate>? CancelledWithOffering { get; init; }
 }
 
 /// <summary>Coming days differ after an edit, or after a change to the host centre or the offering.</summary>

@@ -75,6 +75,11 @@ internal sealed class PlacedActivity
     /// <summary>True if its days take the place of dates of an offering.</summary>
     public bool ReplacesOfferingDates => LinkedOffering is not null && Precision == TimePrecision.Exact;
 
+    /// <summary>True if all of it is cancelled because its offering has lost the dates.</summary>
+    public bool IsCancelledWithOffering =>
+        View.State == ActivityState.Cancelled
+        && (View.Doubts.CancelledWithOffering ?? []).Any(it => it.Day == MeetingDays[^1].Day);
+
     /// <summary>The places of days that were held before the course changed.</summary>
     public ImmutableDictionary<DateOnly, OccurrencePlace> PlacesOfHeldDays { get; }
 
@@ -216,6 +221,8 @@ internal static class ActivityOccurrences
                 {
                     Place = place,
                 },
+            _ when activity.IsCancelledWithOffering && ofOffering is { IsClosing: true, Reason: { } reason } =>
+                occurrence.AsCancelled(OccurrenceCause.CalledOff, reason),
             ActivityState.Cancelled => occurrence.AsCancelled(OccurrenceCause.CalledOff, view.Reason),
             ActivityState.Postponed => occurrence.AsCancelled(OccurrenceCause.Postponed, view.Reason),
             ActivityState.Held or ActivityState.Reported => occurrence,
@@ -224,12 +231,13 @@ internal static class ActivityOccurrences
             _ when activity.DisplayedPlace.House is { } house && view.Declined.Contains(house) =>
                 occurrence.AsRingFirst(OccurrenceCause.HostDeclined, reason: null),
 
-            // Only its organisers cancel an activity, because participants have to be notified. A centre may even close
-            // in order to hold it.
+            // It has begun, or its organisers have planned it for a date that is cancelled.
             _ when ofOffering is { IsClosing: true } => occurrence.AsRingFirst(
                 OccurrenceCause.CalledOff,
                 ofOffering.Reason
             ),
+
+            // A closing cancels no activity. A centre may even close in order to hold it.
             _ when activity is { DisplayedPlace.House: not null, VenueCentre: null } => occurrence.AsRingFirst(
                 OccurrenceCause.CentreClosed,
                 reason: null

@@ -11,12 +11,13 @@ namespace NetworkBackend.Agendas;
 /// </summary>
 internal sealed class AgendaRows(IReadModel readModel) : ISingleton
 {
-    private const string PublicOfferings = """
+    private const string Offerings = """
         SELECT o.id AS id, o.version AS version, o.owner AS owner, o.facts AS facts, o.changed AS changed, t.hash AS hash, t.title AS title, t.body AS body,
           o.declined_house AS declined_house, o.unconfirmed AS unconfirmed
         FROM offering_row o LEFT JOIN content t ON t.stream = 'offering/v:' || o.id AND NOT t.redacted
-        WHERE o.members_of = ''
         """;
+
+    private const string PublicOfferings = $"{Offerings} WHERE o.members_of = ''";
 
     public async Task<ImmutableArray<CentreWithHours>> LoadCentres(
         IReadOnlyCollection<string>? ids,
@@ -62,6 +63,12 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         IReadOnlyCollection<string>? ids,
         CancellationToken cancellation
     ) => LoadOfferings(RestrictToIds($"{PublicOfferings} AND o.state = 'Published'", "o.id", ids), cancellation);
+
+    /// <summary>The published offerings, also those that only members see.</summary>
+    public Task<ImmutableArray<OfferingView>> LoadOfferingsOfAnyAudience(
+        IReadOnlyCollection<string>? ids,
+        CancellationToken cancellation
+    ) => LoadOfferings(RestrictToIds($"{Offerings} WHERE o.state = 'Published'", "o.id", ids), cancellation);
 
     /// <summary>The offerings with dropped dates that have not passed, in any state.</summary>
     public async Task<ImmutableArray<PlacedOffering>> LoadOfferingsWithDroppedDates(
@@ -198,10 +205,11 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
                 return occurrence;
             }
 
+            var showsOwnReason = occurrence is { IsCancelled: true, Reason: { } reason } && reason == activity.Reason;
             return occurrence with
             {
                 Activity = activity with { Pools = row.Pools, Reason = row.Reason },
-                Reason = occurrence is { IsCancelled: true, Reason: not null } ? row.Reason : occurrence.Reason,
+                Reason = showsOwnReason ? row.Reason : occurrence.Reason,
             };
         }
     }

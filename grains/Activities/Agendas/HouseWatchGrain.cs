@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Weekly;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Agendas;
@@ -84,6 +85,12 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
     private static WatchedFacts? ParseFacts(string json) =>
         json.Length == 0 ? null : JournalJson.Read<WatchedFacts>(json);
 
+    /// <summary>A paused or ended offering keeps its price, so that a rise is noticed when it returns.</summary>
+    private static string FactsWhenGone(PropagatedSnapshot last) =>
+        last.ResourceType == WatchedRows.Offering && ParseFacts(last.FactsJson) is { } facts
+            ? JournalJson.Write(facts with { Times = WeeklyTimes.None })
+            : "";
+
     /// <summary>Identifies a change of address without keeping the old one, which staff may erase.</summary>
     private static string AddressChangeDigest(WatchedFacts? before, string? town, string? address) =>
         StoredTextFactory.Hash(before?.Address ?? "", $"{town}\n{address}");
@@ -98,8 +105,11 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
                 await StoreBaseline(cancellation);
             }
 
+            // An offering for members changes without moving the position.
+            string[] mayHaveChanged =
+                position == _position ? [WatchedRows.Offering] : [.. resources, WatchedRows.Member];
             var isComplete = true;
-            foreach (var resource in position == _position ? [] : resources.Append(WatchedRows.Member))
+            foreach (var resource in mayHaveChanged)
             {
                 var ids = _position is { } last
                     ? (await rows.LoadChangedIds(resource, last, cancellation)).ToArray()
@@ -150,25 +160,33 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         var stored = (await rows.LoadLastPropagated(resource, ids, cancellation)).ToDictionary(it => it.ResourceId);
         var current = await rows.LoadCurrentFacts(resource, ids, cancellation);
         var isComplete = true;
+        List<PropagatedSnapshot> changed = [];
         foreach (var id in stored.Keys.Union(current.Keys))
         {
             try
             {
                 // An interrupted change is completed first: some have been notified of it, also if it was taken back
                 // since.
-                var snapshot = stored.GetValueOrDefault(id) ?? new(resource, id);
-                snapshot = await PropagateChange(
-                    snapshot,
-                    snapshot.PendingFactsJson ?? snapshot.FactsJson,
-                    cancellation
-                );
-                await PropagateChange(snapshot, current.GetValueOrDefault(id, ""), cancellation);
+                var last = stored.GetValueOrDefault(id) ?? new(resource, id);
+                var completed = await PropagateChange(last, last.PendingFactsJson ?? last.FactsJson, cancellation);
+                var facts = current.GetValueOrDefault(id) ?? FactsWhenGone(completed);
+                var propagated = await PropagateChange(completed, facts, cancellation);
+                if (propagated != last)
+                {
+                    changed.Add(propagated);
+                }
             }
             catch (Exception e) when (e is not OutOfMemoryException)
             {
                 NotPassedOn(e.GetType().Name);
                 isComplete = false;
             }
+        }
+
+        // One transaction for all, because a pasted list changes hundreds of offerings.
+        if (changed.Count > 0)
+        {
+            await rows.Save(changed, cancellation);
         }
 
         return isComplete;
@@ -215,6 +233,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         return isComplete;
     }
 
+    /// <summary>Returns the snapshot to save afterwards.</summary>
     private async Task<PropagatedSnapshot> PropagateChange(
         PropagatedSnapshot snapshot,
         string facts,
@@ -229,7 +248,9 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         var before = ParseFacts(snapshot.FactsJson);
         var after = ParseFacts(facts);
         OfferingId? offering = snapshot.ResourceType == WatchedRows.Offering ? new(snapshot.ResourceId) : null;
-        var corrections = await rows.LoadLastPropagated(WatchedRows.Correction, [snapshot.ResourceId], cancellation);
+        var corrections = offering is null
+            ? await rows.LoadLastPropagated(WatchedRows.Correction, [snapshot.ResourceId], cancellation)
+            : [];
         var isCorrection = corrections.Any(it =>
             it.FactsJson == AddressChangeDigest(before, after?.Town, after?.Address)
         );
@@ -253,14 +274,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             await GrainFactory.Activity(id).OnVenueOrOfferingChanged(For(id.Value), change, cancellation);
         }
 
-        PropagatedSnapshot propagated = new(
-            snapshot.ResourceType,
-            snapshot.ResourceId,
-            snapshot.PropagatedChangeCount + 1,
-            facts
-        );
-        await rows.Save([propagated], cancellation);
-        return propagated;
+        return new(snapshot.ResourceType, snapshot.ResourceId, snapshot.PropagatedChangeCount + 1, facts);
     }
 
     [LoggerMessage(

@@ -27,6 +27,12 @@ internal static class PlannedChangePreview
         }
 
         var after = before with { Times = changed };
+        if (planned.Offering is not null)
+        {
+            var price = planned.Price is null ? before.Price : PriceComparison.KeepOnlyAmounts(planned.Price);
+            after = after with { Times = changed.WithOrphanedDatesDisabled(before.Times!, today), Price = price };
+        }
+
         if (planned.Profile is { } profile)
         {
             after = after with { Town = profile.Place, Region = profile.Region, Address = profile.Contact?.Address };
@@ -46,7 +52,7 @@ internal static class PlannedChangePreview
         if (planned.Offering is { } id)
         {
             var offering = sources.OfferingsByCentre[planned.Centre].FirstOrDefault(it => it.View.Id == id);
-            return offering is null ? null : new(planned.Centre, offering.View.Facts.Times);
+            return offering is null ? null : WatchedFactsConversion.FactsOf(offering.View);
         }
 
         var centre = sources.CentresById.GetValueOrDefault(planned.Centre);

@@ -19,6 +19,10 @@ internal static partial class PriceComparison
             : later.Any(it => it > highest);
     }
 
+    /// <summary>A price that compares in the same way, and has no words that staff may want to erase.</summary>
+    public static string KeepOnlyAmounts(string? price) =>
+        string.Join(" / ", AmountsIn(price).Select(it => FormattableString.Invariant($"{it} kr")));
+
     private static long[] AmountsIn(string? price) =>
         [
             .. from match in AmountPattern().Matches(price ?? "")

@@ -24,10 +24,10 @@ internal sealed record VenueLookup(
             return this with { FindCentre = it => it == change.Centre ? facts?.AsCentreWithHours() : FindCentre(it) };
         }
 
-        return this with
-        {
-            FindOffering = it => it.Profile.Offering == offering ? facts?.AsOffering(offering) : FindOffering(it),
-        };
+        // A price whose earlier amounts are unknown has not risen.
+        var price = change.Before?.Price is null ? null : facts?.Price;
+        var shown = facts is { IsForMembers: false } ? (facts with { Price = price }).AsOffering(offering) : null;
+        return this with { FindOffering = it => it.Profile.Offering == offering ? shown : FindOffering(it) };
     }
 
     /// <summary>

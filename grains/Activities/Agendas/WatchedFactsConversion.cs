@@ -17,8 +17,12 @@ internal static class WatchedFactsConversion
             centre.Address
         );
 
-    public static WatchedFacts? FactsOf(OfferingView offering) =>
-        TimesIfExceptionsExist(offering.Facts.Times) is { } times ? new(offering.Owner, times) : null;
+    public static WatchedFacts FactsOf(OfferingView offering) =>
+        new(offering.Owner, WithoutReasons(offering.Facts.Times))
+        {
+            Price = PriceComparison.KeepOnlyAmounts(offering.Facts.Price),
+            IsForMembers = offering.Facts.MembersOf is [_, ..],
+        };
 
     public static CentreWithHours AsCentreWithHours(this WatchedFacts facts)
     {
@@ -47,7 +51,7 @@ internal static class WatchedFactsConversion
             Topics: [],
             ForWhom: [],
             Languages: [],
-            Price: null,
+            facts.Price,
             facts.Times!,
             Access: default,
             nowhere,
@@ -65,19 +69,14 @@ internal static class WatchedFactsConversion
         );
     }
 
-    /// <summary>
-    /// Usual times alone put no activity in doubt. Reasons are left out, because they must stay erasable.
-    /// </summary>
-    private static WeeklyTimes? TimesIfExceptionsExist(WeeklyTimes? times)
-    {
-        if (times is null || times.Exceptions.IsEmpty)
-        {
-            return null;
-        }
+    /// <summary>Usual opening hours alone put no activity in doubt.</summary>
+    private static WeeklyTimes? TimesIfExceptionsExist(WeeklyTimes? times) =>
+        times is null || times.Exceptions.IsEmpty ? null : WithoutReasons(times);
 
-        return times with
+    /// <summary>Reasons must stay erasable.</summary>
+    private static WeeklyTimes WithoutReasons(WeeklyTimes times) =>
+        times with
         {
             Exceptions = [.. times.Exceptions.Select(it => it with { Reason = null })],
         };
-    }
 }

@@ -47,9 +47,14 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         return positions.SingleOrDefault();
     }
 
+    /// <summary>Includes what only the members of a network see.</summary>
     public Task<ImmutableArray<string>> LoadChangedIds(string resource, long after, CancellationToken cancellation) =>
         readModel.Query(
-            $"SELECT DISTINCT id FROM change WHERE seq > {after} AND resource || '' = {resource}",
+            $"""
+            SELECT id FROM change WHERE seq > {after} AND resource || '' = {resource}
+            UNION SELECT id FROM member_change
+            WHERE network IN (SELECT id FROM network_row) AND seq > {after} AND resource || '' = {resource}
+            """,
             row => row.Text("id"),
             cancellation
         );
@@ -84,12 +89,12 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         var all =
             resource == Centre
                 ? (await agenda.LoadCentres(ids, cancellation)).Select(it =>
-                    (it.Id.Value, Facts: (WatchedFacts?)WatchedFactsConversion.FactsOf(it))
+                    (it.Id.Value, Facts: WatchedFactsConversion.FactsOf(it))
                 )
-                : (await agenda.LoadOfferings(ids, cancellation)).Select(it =>
+                : (await agenda.LoadOfferingsOfAnyAudience(ids, cancellation)).Select(it =>
                     (it.Id.Value, Facts: WatchedFactsConversion.FactsOf(it))
                 );
-        return all.Where(it => it.Facts is not null).ToDictionary(it => it.Value, it => JournalJson.Write(it.Facts));
+        return all.ToDictionary(it => it.Value, it => JournalJson.Write(it.Facts));
     }
 
     /// <summary>The names of the centres or members that have changed since their name was last passed on.</summary>

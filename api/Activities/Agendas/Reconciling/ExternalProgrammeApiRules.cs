@@ -10,7 +10,8 @@ internal static class ExternalProgrammeApiRules
             """
             Send every item as often as you like, without `If-Match` or `Idempotency-Key`. The `externalId` belongs to
             the owner, so it also holds with another API key. It has up to 500 characters, and letter case counts.
-            Percent-encode it, also its slashes. Only the owner's editors can read it, and it cannot be erased.
+            Percent-encode it, also its slashes. Only the owner's editors can read it. Erasing an item's texts erases it
+            too: the item then leaves your list, but `PUT` and `DELETE` still find it.
 
             **A field changes only when you have changed it since your last `PUT`.** An omitted field changes nothing,
             and an empty string or list removes its value.
@@ -45,7 +46,8 @@ internal static class ExternalProgrammeApiRules
             If the offering withholds its address, yours is not published unless you add `revealAddress: true`, and
             `waiting` has `place` once.
 
-            A date with seats is an activity of its own. It neither moves nor ends with the offering.
+            A date with seats is an activity of its own. It moves, ends and returns with the offering, and its
+            participants are notified.
 
             An offering that you keep sending counts as checked, so staff are not asked whether it is still right.
             """

@@ -16,6 +16,13 @@ public sealed partial record ActivityDoubts(bool IsScheduleLost, ImmutableArray<
     [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsUnconfirmed { get; init; }
 
+    /// <summary>
+    /// The days that were cancelled because its offering lost their dates, and that return with these. Each has the
+    /// offering's hours of that time. Null for none.
+    /// </summary>
+    [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<DroppedDate>? CancelledWithOffering { get; init; }
+
     /// <summary>Nothing is stored.</summary>
     public static ActivityDoubts None { get; } = new(IsScheduleLost: false, Overruled: []);
 }

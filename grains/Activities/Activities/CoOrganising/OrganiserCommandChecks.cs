@@ -89,7 +89,7 @@ internal sealed record OrganiserCommandChecks(
         };
 
     /// <summary>A host that is invited or co-organises is notified of changes in that role.</summary>
-    private static Decision<ActivityEvent> NotifyHost(Activity before, Activity after, DateTimeOffset now)
+    public static Decision<ActivityEvent> NotifyHost(Activity before, Activity after, DateTimeOffset now)
     {
         if (!before.IsPublic || before.VenueCentre is not { } host || after.OrganisersAndInvitees.Contains(host))
         {

@@ -174,13 +174,8 @@ internal sealed partial class ActivityGrain : IActivityEditing
 
     public async Task OnVenueOrOfferingChanged(Command command, WatchedChange change, CancellationToken cancellation)
     {
-        var venues = await LoadVenueLookup(cancellation);
-        var outcome = await Record(
-            command,
-            it => it.OnVenueOrOfferingChanged(change, venues, Clock.Now()),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
-        );
+        var (decide, texts) = await PrepareVenueOrOfferingChange(change, cancellation);
+        var outcome = await Record(command, decide, AppendExtras.SkipIfNoEvents with { Texts = texts }, cancellation);
         await DispatchOutboxWithBriefWait(outcome, cancellation);
     }
 
@@ -217,12 +212,38 @@ internal sealed partial class ActivityGrain : IActivityEditing
         CancellationToken cancellation
     )
     {
-        var venues = await LoadVenueLookup(cancellation);
+        var (decide, _) = await PrepareVenueOrOfferingChange(change, cancellation);
         var view = (await Get(by, cancellation)).Value;
-        var decision = Committed.OnVenueOrOfferingChanged(change, venues, Clock.Now());
-        var affected = await AffectedParticipants(decision.Events, cancellation);
+        var affected = await AffectedParticipants(decide(Committed).Events, cancellation);
         var isHidden = view is { IsUnlisted: true } && !Committed.OwnerAndAcceptedCentres.Any(by.MayReadFor);
         return new(isHidden ? null : view, affected);
+    }
+
+    /// <summary>Reads what the decision needs, and returns it with the texts that its events may name.</summary>
+    private async Task<(
+        Func<Activity, Decision<ActivityEvent>> Decide,
+        ImmutableArray<StoredText> Texts
+    )> PrepareVenueOrOfferingChange(WatchedChange change, CancellationToken cancellation)
+    {
+        var venues = await LoadVenueLookup(cancellation);
+        var stored = Committed;
+        if (change.Offering is null || stored.Facts is null)
+        {
+            return (it => it.OnVenueOrOfferingChanged(change, venues, Clock.Now()), []);
+        }
+
+        var reason = StoredTextFactory.FromBody(GeneralReasonIn(stored.Facts.Profile.Language));
+        var cancelledDays = (stored.ScheduleDoubts.CancelledWithOffering ?? []).Select(it => it.Day);
+        var dropped = await DroppedDayFinder.FindAll(Journal, cancelledDays, cancellation);
+        return (Decide, [reason]);
+
+        Decision<ActivityEvent> Decide(Activity activity)
+        {
+            // An erasure since the history was read may have removed the days' words.
+            var restorable = activity.RedactionCount == stored.RedactionCount ? dropped : [];
+            var now = Clock.Now();
+            return activity.OnVenueOrOfferingChanged(change, venues, now, new(change, reason, restorable, now));
+        }
     }
 
     /// <summary>Looks up what an edit names, and records it with its invitations, picture and erasure.</summary>

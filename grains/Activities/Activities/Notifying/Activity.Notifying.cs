@@ -52,10 +52,12 @@ internal sealed partial record Activity
     }
 
     /// <summary>Applies a change of a centre's venue or of an offering to the activity.</summary>
+    /// <param name="follower">Null if a centre's venue has changed.</param>
     public Decision<ActivityEvent> OnVenueOrOfferingChanged(
         WatchedChange change,
         VenueLookup current,
-        DateTimeOffset now
+        DateTimeOffset now,
+        OfferingFollower? follower = null
     )
     {
         if (Phase is ActivityPhase.Unknown or >= ActivityPhase.Held)
@@ -66,7 +68,12 @@ internal sealed partial record Activity
         var earlier = current.WithFactsBeforeOrAfterChange(change, change.Before);
         var later = current.WithFactsBeforeOrAfterChange(change, change.After);
         var before = ToPlacedActivity(earlier);
-        List<ActivityEvent> events = [];
+        List<ActivityEvent> events = [.. follower?.Decide(this) ?? []];
+        if (events.Count > 0)
+        {
+            events.AddRange(OrganiserCommandChecks.NotifyHost(this, With(events), now).Events);
+        }
+
         if (
             before.HasAddressOf(earlier.FindCentre(change.Centre))
             && !before.HasAddressOf(later.FindCentre(change.Centre))

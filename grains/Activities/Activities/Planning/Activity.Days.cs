@@ -112,6 +112,15 @@ internal sealed partial record Activity
         };
     }
 
+    /// <summary>A day that staff restore or cancel themselves no longer returns with the offering's date.</summary>
+    private ImmutableArray<DroppedDate>? DaysCancelledWithOfferingAfter(ActivityReshaped reshaped)
+    {
+        var planned = PlannedDays.MeetingDays(reshaped.Times, reshaped.Programme).Select(it => it.Day);
+        var days = reshaped.CancelledWithOffering
+            ?? ScheduleDoubts.CancelledWithOffering?.RemoveAll(it => planned.Contains(it.Day));
+        return days is [_, ..] ? days : null;
+    }
+
     /// <summary>People have come on these days, so a closing must not ask the others to ring first.</summary>
     private IEnumerable<ActivityEvent> ExemptAttendedDays(VenueLookup venues, DateTimeOffset now)
     {

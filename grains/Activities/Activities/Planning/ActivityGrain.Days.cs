@@ -29,15 +29,7 @@ internal sealed partial class ActivityGrain : IActivityDays
     public async Task<Refusal?> RestoreDays(Command command, DayRestoration days, CancellationToken cancellation)
     {
         var redactions = Committed.RedactionCount;
-        ImmutableArray<RestorableDay> dropped = [];
-        foreach (var day in days.Days.Distinct())
-        {
-            if (await DroppedDayFinder.Find(Journal, day, cancellation) is { } found)
-            {
-                dropped = dropped.Add(found);
-            }
-        }
-
+        var dropped = await DroppedDayFinder.FindAll(Journal, days.Days, cancellation);
         return await RecordWithReason(command, days.Reason, Decide, cancellation);
 
         // An erasure since the history was read may have removed the days' words.

@@ -36,6 +36,25 @@ internal static class DroppedDayFinder
         return beforeCancellation is null ? null : ReadDay(beforeCancellation, current, day);
     }
 
+    /// <summary>Those of some days that were cancelled.</summary>
+    public static async Task<ImmutableArray<RestorableDay>> FindAll(
+        IJournal<Activity, ActivityEvent> journal,
+        IEnumerable<DateOnly> days,
+        CancellationToken cancellation
+    )
+    {
+        ImmutableArray<RestorableDay> dropped = [];
+        foreach (var day in days.Distinct())
+        {
+            if (await Find(journal, day, cancellation) is { } found)
+            {
+                dropped = dropped.Add(found);
+            }
+        }
+
+        return dropped;
+    }
+
     private static bool MeetsOn(Activity activity, DateOnly day) =>
         activity.Facts is not null && activity.Schedule.MeetingDays.Any(it => it.Day == day);
 

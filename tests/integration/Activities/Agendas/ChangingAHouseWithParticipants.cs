@@ -73,7 +73,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         goAhead.TextContent = "Det går likevel";
 
         foreach (
-            var (button, isClosed) in new[]
+            var (button, isCancelled) in new[]
             {
                 ("Det går likevel", false),
                 ("Ta en pause", true),
@@ -85,10 +85,9 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
             staff.Shows(Question);
 
             await staff.Press(Tell);
-            Assert.Equal(
-                isClosed,
-                (await gateway.ReadPageBehind(link))!.Contains("Senteret er stengt", StringComparison.Ordinal)
-            );
+            var activity = Assert.Single((await gateway.Operator.Get($"/v1/activities?offering={offering}")).Items);
+            Assert.Equal(isCancelled, activity.GetProperty("state").ValueEquals("cancelled"));
+            Assert.DoesNotContain("Senteret er stengt", await gateway.ReadPageBehind(link), StringComparison.Ordinal);
             await staff.Open($"/desk/{centre}/tilbud/{offering}");
         }
     }

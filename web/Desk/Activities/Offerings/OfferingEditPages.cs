@@ -102,7 +102,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             return created.Select(_ => RedirectToList(request, message));
         }
 
-        if (await AskAboutLostDays(request, before, facts, cancellation) is { } question)
+        if (await AskAboutLostDaysAndParticipants(request, before, facts, cancellation) is { } question)
         {
             return question;
         }
@@ -123,8 +123,11 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         );
     }
 
-    /// <summary>The page that names the coming dates that saving removes; null for none, and once it is answered.</summary>
-    private async Task<DeskResponse?> AskAboutLostDays(
+    /// <summary>
+    /// The page that names the coming dates that saving removes, and the participants who are told. Null for none, and
+    /// once it is answered.
+    /// </summary>
+    private async Task<DeskResponse?> AskAboutLostDaysAndParticipants(
         DeskRequest request,
         OfferingView before,
         OfferingFacts facts,
@@ -136,11 +139,16 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             return null;
         }
 
-        PlannedChange planned = new(before.Owner, before.Id, facts.Times);
+        var times = facts.Times with { Exceptions = before.Facts.Times.Exceptions };
+        PlannedChange planned = new(before.Owner, before.Id, times, Price: facts.Price ?? "");
         var days = await grains.ProgrammeQueries.DaysLostBy(request.By, planned, cancellation);
-        return days.IsEmpty
-            ? null
-            : await renderer.RenderDeskPage<LostDaysPage>(ChangeQuestion.ContextWithFormNonce(request), days);
+        if (days.IsEmpty)
+        {
+            return await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation);
+        }
+
+        LostDays lost = new(days, await ChangeQuestion.Load(request, planned, cancellation));
+        return await renderer.RenderDeskPage<LostDaysPage>(ChangeQuestion.ContextWithFormNonce(request), lost);
     }
 
     /// <summary>True if a date with its own times is off because the series has changed.</summary>
@@ -224,6 +232,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             _ when time is null => new(day, Until: null, Times: [], Reason: reason),
             _ => new(day, null, [time], Reason: reason, DespiteClosing: goesOn),
         };
+        var addsTime = time is not null && request.HasField("ekstra");
         PlannedChange planned = answer switch
         {
             OfferingDateButtons.GoAhead => new(savedOffering.Owner, savedOffering.Id, ClosedDays: [day], GoesOn: true),
@@ -232,6 +241,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
                 savedOffering.Id,
                 savedOffering.Facts.Times.Without(day)
             ),
+            _ when addsTime => new(savedOffering.Owner, savedOffering.Id),
             _ => new(savedOffering.Owner, savedOffering.Id, savedOffering.Facts.Times.With(exception)),
         };
         if (await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation) is { } question)
@@ -249,12 +259,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
                     cancellation
                 ),
                 OfferingDateButtons.Undo when isOwn => offering.RestoreDate(request.CreateCommand(), day, cancellation),
-                _ when time is not null && request.HasField("ekstra") => offering.AddTime(
-                    request.CreateCommand(),
-                    day,
-                    time,
-                    cancellation
-                ),
+                _ when addsTime => offering.AddTime(request.CreateCommand(), day, time!, cancellation),
                 _ => offering.ChangeDate(request.CreateCommand(), exception, cancellation),
             }
         );
@@ -280,7 +285,9 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             _ => OfferingMessages.DateCancelled,
         };
         var redirect = RedirectBack(request, message);
-        return message == OfferingMessages.DateCancelled ? redirect.WithShareOffer(day, day) : redirect;
+        return message == OfferingMessages.DateCancelled
+            ? redirect.WithShareOffer(day, day, savedOffering.Id.Value)
+            : redirect;
     }
 
     private async Task<DeskResponse> WriteNote(

@@ -40,7 +40,11 @@ internal static class OfferingHelp
                 words[
                     $"Der kan du også skrive en **{words.NoteOfDate}**, for eksempel hvor dere møtes. Vi sletter den to dager etter.",
                     $"Der kan du òg skrive ein **{words.NoteOfDate}**, til dømes kvar de møtest. Vi slettar han to dagar etter.",
-                    $"There you can also add a **{words.NoteOfDate}**, such as where to meet. We erase it two days later."]),
+                    $"There you can also add a **{words.NoteOfDate}**, such as where to meet. We erase it two days later."],
+                words[
+                    "En dato med påmelding blir flyttet og avlyst sammen med tilbudet, og de påmeldte skal få beskjed. Angrer du, kommer den tilbake.",
+                    "Ein dato med påmelding blir flytta og avlyst saman med tilbodet, og dei påmelde skal få beskjed. Angrar du, kjem han tilbake.",
+                    "A date with sign-up is moved or cancelled along with the offering, and its participants are notified. If you undo that, it returns."]),
             new(words["Holde lista riktig", "Halde lista rett", "Keep your offerings up to date"],
                 words[
                     "Etter 90 dager spør vi om det fortsatt stemmer. Uten svar forsvinner tilbudet fra listene etter 180 dager.",

@@ -117,7 +117,7 @@ public sealed class WaitingForStaff(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_calendar_cannot_move_a_group_while_somebody_has_a_seat_on_one_of_its_dates()
+    public async Task a_calendar_moves_a_group_and_its_date_with_a_participant_only_after_a_tick()
     {
         await Send(Calendar, group);
         var seats = new
@@ -134,10 +134,14 @@ public sealed class WaitingForStaff(RunningGateway gateway) : IAsyncLifetime
         var activity = await gateway.Operator.Post("/v1/activities", seats).IsStatus(201);
         var person = new { name = "Kari Nordmann" };
         await gateway.Operator.Post($"{activity.Header("Location")}/registrations", person).IsStatus(201);
+        var earlier = group with { Times = [group.Times!.Value[0] with { Starts = new(9, 0) }] };
 
-        var result = await Send(Calendar, group with { Times = [new([DayOfWeek.Monday], new(9, 0), new(10, 0))] });
+        Assert.Equal([ProgrammeField.Times], (await Send(Calendar, earlier)).Waiting.ToArray());
+        await Send(Calendar with { Ticked = [ProgrammeField.Times] }, earlier);
 
-        Assert.Equal([ProgrammeField.Times], result.Waiting.ToArray());
+        ProgrammeRecords records = new(gateway, _centre.Value);
+        Assert.Equal([new AgendaDate("Kor", Day, 9, activity.Text("id"))], await records.ReadAgenda(Day, Day));
+        Assert.Equal([1], (await records.CountNotices()).Values);
     }
 
     private static WantedActivity EventAt(int hour) =>

@@ -16,6 +16,9 @@ public sealed record ChangeQuestion(string FormPath, ImmutableArray<AffectedPeop
     internal const string Answer = "varsle",
         Correction = "retting";
 
+    /// <summary>True if an offering's dates or price change, which their activities follow.</summary>
+    internal bool IsAboutOffering { get; init; }
+
     internal ScheduleAspects ChangedAspects =>
         AffectedByActivity
             .SelectMany(it => it.AllParticipants)
@@ -44,6 +47,18 @@ public sealed record ChangeQuestion(string FormPath, ImmutableArray<AffectedPeop
             return null;
         }
 
+        var question = await Load(request, planned, cancellation);
+        return question.AffectedByActivity.IsEmpty
+            ? null
+            : await renderer.RenderDeskPage<AffectedPeoplePage>(ContextWithFormNonce(request), question);
+    }
+
+    internal static async Task<ChangeQuestion> Load(
+        DeskRequest request,
+        PlannedChange planned,
+        CancellationToken cancellation
+    )
+    {
         var affected = await request.Context.Grains.AgendaQueries.AffectedBy(request.By, planned, cancellation);
         List<AffectedPeople> people = [];
         foreach (var (activity, participants) in affected.Where(it => !it.Participants.IsEmpty))
@@ -51,9 +66,6 @@ public sealed record ChangeQuestion(string FormPath, ImmutableArray<AffectedPeop
             people.Add(await AffectedPeople.Load(request, activity, participants, cancellation));
         }
 
-        ChangeQuestion question = new(request.Path, [.. people]);
-        return people.Count == 0
-            ? null
-            : await renderer.RenderDeskPage<AffectedPeoplePage>(ContextWithFormNonce(request), question);
+        return new(request.Path, [.. people]) { IsAboutOffering = planned is { Offering: not null, ClosedDays: null } };
     }
 }

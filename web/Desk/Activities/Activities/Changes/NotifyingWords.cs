@@ -55,9 +55,14 @@ internal static class NotifyingWords
             "Arrangøren får i oppgåve å ringje dei som ikkje får e-post.",
             "The organiser will be asked to call anyone we cannot e-mail."];
         public string ActivityIsNotCancelled => words[
-            "På en stengt eller avlyst dag ber vi de påmeldte ringe først. Blir aktiviteten ikke noe av, må arrangøren avlyse den også.",
-            "På ein stengd eller avlyst dag ber vi dei påmelde ringje først. Blir ikkje aktiviteten noko av, må arrangøren avlyse han òg.",
-            "If the centre is closed or the date is cancelled, participants are asked to call first. If the activity is not going ahead, its organiser needs to cancel it too."];
+            "På en stengt dag ber vi de påmeldte ringe først. Blir aktiviteten ikke noe av, må arrangøren avlyse den også.",
+            "På ein stengd dag ber vi dei påmelde ringje først. Blir ikkje aktiviteten noko av, må arrangøren avlyse han òg.",
+            "If the centre is closed, participants are asked to call first. If the activity is not going ahead, its organiser needs to cancel it too."];
+
+        public string DatesWithSignUpFollow => words[
+            "Datoer med påmelding blir flyttet eller avlyst sammen med tilbudet, og de påmeldte skal få beskjed.",
+            "Datoar med påmelding blir flytta eller avlyste saman med tilbodet, og dei påmelde skal få beskjed.",
+            "Dates with sign-up are moved or cancelled along with the offering, and their participants will be notified."];
 
         public string SignUpHasClosed => words["Påmeldingen er stengt", "Påmeldinga er stengd", "Sign-up has closed"];
         public string SignUpDayHasPassed => words[

@@ -80,10 +80,6 @@ internal static class ImportWords
             "Adressen holdes fortsatt skjult, men navnet på stedet blir offentlig.",
             "Adressa blir framleis halden skjult, men namnet på staden blir offentleg.",
             "The address stays private, but the name of the venue will be public."];
-        public string DatesWithSignUpStay => words[
-            "Noen datoer har påmeldte. De datoene endrer du på hver sin side.",
-            "Nokre datoar har påmelde. Dei datoane endrar du på kvar si side.",
-            "Some dates have sign-ups. Change each of those on its own page."];
         public string PeopleHaveSignedUp => words[
             "Noen er påmeldt. De får ikke beskjed om dette.",
             "Nokon er påmelde. Dei får ikkje beskjed om dette.",
@@ -104,6 +100,10 @@ internal static class ImportWords
             "Radene har ulik pris eller ulikt sted. Endringen gjelder alle dagene.",
             "Radene har ulik pris eller ulik stad. Endringa gjeld alle dagane.",
             "The rows have different prices or locations. This change applies to every day."];
+        public string HowToCorrectDay => words[
+            "Var datoen feil sist? Velg den riktige, og trykk på «Les på nytt».",
+            "Var datoen feil sist? Vel den rette, og trykk på «Les på nytt».",
+            "Was the date wrong last time? Choose the right one and press ‘Update preview’."];
         public string SomeGroupsRunOut => words[
             "Noen grupper har en siste dag. Velg en dato etter den og trykk på «Les på nytt» hvis de skal fortsette.",
             "Nokre grupper har ein siste dag. Vel ein dato etter han og trykk på «Les på nytt» om dei skal halde fram.",

@@ -3,6 +3,7 @@ using NetworkBackend.Lists;
 using NetworkBackend.Lists.Matching;
 using NetworkBackend.Lists.Rows;
 using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings.Previews;
@@ -13,7 +14,13 @@ namespace NetworkBackend.Web.Desk.Offerings.Importing;
 /// <summary>Makes the lines of a list's preview, and decides which of them start ticked.</summary>
 /// <param name="listDigest">Keeps the tick of a new row from going to another list's row.</param>
 /// <param name="timesFrom">The day from which new weekly times apply.</param>
-internal sealed class ListLines(DeskRequest request, string listDigest, DateOnly timesFrom, KnownPlaces knownPlaces)
+internal sealed class ListLines(
+    DeskRequest request,
+    string listDigest,
+    DateOnly timesFrom,
+    FirstDayCorrection correction,
+    KnownPlaces knownPlaces
+)
 {
     private readonly ListSummaries _summaries = new(request.Context);
 
@@ -53,7 +60,7 @@ internal sealed class ListLines(DeskRequest request, string listDigest, DateOnly
     private ListEntry ToEntry(ListMatch match) =>
         match.Group is null
             ? new(match.ItemId!, Group: null, WantedActivities.ForExisting(match))
-            : new(match.ItemId!, WantedGroups.ForExisting(match, timesFrom), Activity: null);
+            : new(match.ItemId!, correction.ApplyTo(match, WantedGroups.ForExisting(match, timesFrom)), Activity: null);
 
     private ListLine DescribeQuestion(ListMatch match)
     {
@@ -167,7 +174,7 @@ internal sealed class ListLines(DeskRequest request, string listDigest, DateOnly
         [
             differences.Any(it => !it.IsNew) ? Words.ChangedSinceLastList : null,
             fields.Contains(ProgrammeField.Place) && WithholdsAddress(match) ? Words.AddressStaysWithheld : null,
-            hasSignUps && match.Group is not null ? Words.DatesWithSignUpStay : null,
+            hasSignUps && match.Group is not null ? Words.DatesWithSignUpFollow : null,
             hasSignUps && match.Activity is not null && !movesPeople ? Words.PeopleHaveSignedUp : null,
             changesPriceOrPlace && match.HasDisagreeingRows ? Words.RowsDisagree : null,
             match.MayBeIncomplete ? Words.NamesakeHasQuestion : null,

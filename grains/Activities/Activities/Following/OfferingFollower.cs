@@ -1,0 +1,204 @@
+using NetworkBackend.Agendas;
+using NetworkBackend.Calendars;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>Moves, cancels and restores an activity's coming days with the dates of its offering. Pure.</summary>
+/// <param name="reason">What participants read about it.</param>
+/// <param name="droppedDays">The days of a course that were cancelled with the offering, as they would return.</param>
+internal sealed class OfferingFollower(
+    WatchedChange change,
+    StoredText reason,
+    ImmutableArray<RestorableDay> droppedDays,
+    DateTimeOffset now
+)
+{
+    private readonly OfferingDateChanges _dates = new(
+        change.Before?.Times ?? WeeklyTimes.None,
+        change.After?.Times ?? WeeklyTimes.None,
+        now
+    );
+
+    public ImmutableArray<ActivityEvent> Decide(Activity activity)
+    {
+        var isLinked = change.Offering is not null && activity.Facts?.Profile.Offering == change.Offering;
+        if (!isLinked || !activity.IsPublic || !activity.OwnerAndAcceptedCentres.Contains(change.Centre))
+        {
+            return [];
+        }
+
+        var lostEarlier = (activity.ScheduleDoubts.CancelledWithOffering ?? [])
+            .Select(it => new ActivityDay(it.Day, it.Starts, it.Ends))
+            .ToDictionary(it => it.Day);
+        var events = RestoreReturnedDays(activity, lostEarlier);
+        var restored = activity.With(events);
+        if (restored.HaltState != ActivityHaltState.None)
+        {
+            return [];
+        }
+
+        FollowedDay[] days = [.. FollowComingDays(restored, lostEarlier)];
+        FollowedDay[] lost = [.. days.Where(it => it.NewTimes(now) is null && CanCancel(restored, it))];
+        FollowedDay[] moved = [.. days.Where(it => it.NewTimes(now) is { } times && times != it.Day)];
+        events = events.AddRange(Cancel(restored, lost));
+        events = events.AddRange(MoveOrCancel(activity.With(events), moved));
+        var dates = days.Select(it => it.From).UnionBy(lostEarlier.Values, it => it.Day);
+        return AttributeToOffering(events, StillCancelled(activity.With(events), dates, moved));
+    }
+
+    private static ImmutableArray<ActivityEvent> EventsUnlessRefused(Decision<ActivityEvent> decision) =>
+        decision.Refusal is null ? decision.Events : [];
+
+    private static Moment ToMoment(DateTimeOffset instant) => new(instant, Local: null);
+
+    /// <summary>What staff have cancelled themselves stays cancelled.</summary>
+    private ImmutableArray<ActivityEvent> RestoreReturnedDays(
+        Activity activity,
+        Dictionary<DateOnly, ActivityDay> lostEarlier
+    )
+    {
+        var returned = lostEarlier
+            .Values.Where(it => _dates.FindReturned(it) is not null)
+            .Select(it => it.Day)
+            .ToHashSet();
+        var days = activity.Schedule.MeetingDays.Select(it => it.Day).ToArray();
+        var isHalted = activity.HaltState != ActivityHaltState.None;
+        if (returned.Count == 0 || (isHalted && !days.All(lostEarlier.ContainsKey)))
+        {
+            return [];
+        }
+
+        var events = isHalted ? Restore(activity, days, dropped: []) : [];
+        var dropped = droppedDays.RemoveAll(it => it.Day.Starts <= now || !returned.Any(it.Day.IsOn));
+        var droppedDates = returned.Where(day => dropped.Any(it => it.Day.IsOn(day)));
+        return events.AddRange(Restore(activity.With(events), droppedDates, dropped));
+    }
+
+    private ImmutableArray<ActivityEvent> Restore(
+        Activity activity,
+        IEnumerable<DateOnly> days,
+        ImmutableArray<RestorableDay> dropped
+    ) =>
+        EventsUnlessRefused(
+            activity.RestoreDays(Caller.System, new([.. days], reason.Body), reason.Hash, dropped, now)
+        );
+
+    private IEnumerable<FollowedDay> FollowComingDays(Activity activity, Dictionary<DateOnly, ActivityDay> lostEarlier)
+    {
+        foreach (var day in activity.Schedule.MeetingDays.Where(it => it.Starts > now))
+        {
+            if (lostEarlier.TryGetValue(day.Day, out var lost))
+            {
+                yield return new(day, lost, _dates.FindReturned(lost));
+            }
+            else if (_dates.FindDateBefore(day) is { } date)
+            {
+                yield return new(day, date, _dates.FindSuccessor(date));
+            }
+        }
+    }
+
+    /// <summary>False if people have arrived for it.</summary>
+    private bool CanCancel(Activity activity, FollowedDay day) => !Cancel(activity, [day]).IsEmpty;
+
+    private ImmutableArray<ActivityEvent> Cancel(Activity activity, FollowedDay[] days)
+    {
+        DayCancellation cancellation = new([.. days.Select(it => it.Day.Day)], reason.Body);
+        return EventsUnlessRefused(activity.CancelDays(Caller.System, cancellation, reason.Hash, now));
+    }
+
+    /// <summary>
+    /// Days keep their length if their sessions do not fit the new one. Days that cannot move at all are cancelled,
+    /// because their times no longer hold.
+    /// </summary>
+    private ImmutableArray<ActivityEvent> MoveOrCancel(Activity activity, FollowedDay[] days)
+    {
+        var withNewEnds = Move(activity, days, keepsLength: false);
+        if (withNewEnds.Refusal is null)
+        {
+            return withNewEnds.Events;
+        }
+
+        FollowedDay[] withNewStarts = [.. days.Where(it => it.NewTimes(now)?.Starts != it.Day.Starts)];
+        var withSameLength = Move(activity, withNewStarts, keepsLength: true);
+        return withSameLength.Refusal is null ? withSameLength.Events : Cancel(activity, withNewStarts);
+    }
+
+    private Decision<ActivityEvent> Move(Activity activity, FollowedDay[] days, bool keepsLength)
+    {
+        if (days.Length == 0)
+        {
+            return Decision.AlreadySo;
+        }
+
+        ImmutableArray<DayMove> moves =
+        [
+            .. from day in days
+            let times = day.NewTimes(now)!.Value
+            select new DayMove(day.Day.Day, ToMoment(times.Starts))
+            {
+                Ends = keepsLength ? null : ToMoment(times.Ends),
+            },
+        ];
+        ShapeChange shape = new(
+            To: default,
+            Physical: null,
+            Digital: null,
+            Starts: null,
+            Ends: null,
+            Unanswered.Keep,
+            reason.Body
+        )
+        {
+            KeepsFormat = true,
+        };
+        if (activity.Schedule.MeetingDays.Length > 1)
+        {
+            shape = shape with { Days = moves };
+        }
+        else
+        {
+            // People are asked whether they can still come only if it has another start.
+            var keepsStart = moves[0].Starts!.Instant == days[0].Day.Starts;
+            shape = shape with { Starts = keepsStart ? null : moves[0].Starts, Ends = moves[0].Ends };
+        }
+
+        return activity.Reshape(Caller.System, basedOn: null, shape, reason.Hash, now);
+    }
+
+    /// <summary>The coming dates for which the activity has no day afterwards, but for those that have moved.</summary>
+    private ImmutableArray<DroppedDate> StillCancelled(
+        Activity after,
+        IEnumerable<ActivityDay> dates,
+        FollowedDay[] moved
+    )
+    {
+        var takingPlace = after.HaltState == ActivityHaltState.None ? after.Schedule.MeetingDays : [];
+        var keptDays = takingPlace.Select(it => it.Day).Concat(moved.Select(it => it.Day.Day)).ToHashSet();
+        return
+        [
+            .. from date in dates
+            where date.Ends > now && !keptDays.Contains(date.Day)
+            select new DroppedDate(date.Day, date.Starts, date.Ends),
+        ];
+    }
+
+    /// <summary>The offering's centre has made the change, so only the other organisers get a task about it.</summary>
+    private ImmutableArray<ActivityEvent> AttributeToOffering(
+        ImmutableArray<ActivityEvent> events,
+        ImmutableArray<DroppedDate> cancelled
+    )
+    {
+        return [.. events.Select(it => it is ActivityReshaped reshaped ? Attribute(reshaped) : it)];
+
+        ActivityReshaped Attribute(ActivityReshaped reshaped) =>
+            reshaped with
+            {
+                Told = reshaped.Told?.Remove(change.Centre) is [_, ..] others ? others : null,
+                By = change.Centre,
+                IsCompared = true,
+                CancelledWithOffering = cancelled,
+            };
+    }
+}

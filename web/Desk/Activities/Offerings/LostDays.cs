@@ -1,0 +1,6 @@
+using NetworkBackend.Web.Desk.Activities.Changes;
+
+namespace NetworkBackend.Web.Desk.Offerings;
+
+/// <summary>The coming dates that a group would lose, and the participants who would be told.</summary>
+public sealed record LostDays(ImmutableArray<DateOnly> Days, ChangeQuestion Participants);
