@@ -28,20 +28,11 @@ public sealed partial record SiteQuestion(
 
 /// <summary>How a question was understood, and what was found.</summary>
 /// <param name="Words">The words that were searched for; empty if there is only a place or a day.</param>
-/// <param name="Days">The days that were asked for, earliest first.</param>
-/// <param name="IsEvening">True if only their evenings are meant.</param>
 /// <param name="Place">The place that was asked for, with the centres by distance.</param>
 /// <param name="TextWithoutPlace">The question as it was typed, without the words that name the place.</param>
 /// <param name="IsRewritten">True if a literal search would be another search.</param>
 [GenerateSerializer, Immutable, Alias("site-answer")]
-public sealed partial record SiteAnswer(
-    string Words,
-    ImmutableArray<DateOnly> Days,
-    bool IsEvening,
-    DoorsFromPlace? Place,
-    string TextWithoutPlace,
-    bool IsRewritten
-)
+public sealed partial record SiteAnswer(string Words, DoorsFromPlace? Place, string TextWithoutPlace, bool IsRewritten)
 {
     /// <summary>The offerings, activities and centres that have the words or meet the needs, by their fit.</summary>
     [Id(0)]

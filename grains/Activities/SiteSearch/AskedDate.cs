@@ -1,4 +1,5 @@
 using System.Globalization;
+using NetworkBackend.Sources.Reading.Dates;
 
 namespace NetworkBackend.SiteSearch;
 
@@ -7,23 +8,6 @@ internal sealed record AskedDate(DateOnly Date, ImmutableArray<QuestionWord> Wor
 {
     /// <summary>A date that is further ahead more likely means the one that has passed.</summary>
     private const int MaxDaysAhead = 183;
-
-    /// <summary>Without "jul", which is Christmas.</summary>
-    private static readonly string[][] monthNames =
-    [
-        ["januar", "january", "jan"],
-        ["februar", "february", "feb"],
-        ["mars", "march"],
-        ["april", "apr"],
-        ["mai", "may"],
-        ["juni", "june"],
-        ["juli", "july"],
-        ["august", "aug"],
-        ["september", "sep", "sept"],
-        ["oktober", "october", "okt", "oct"],
-        ["november", "nov"],
-        ["desember", "december", "des", "dec"],
-    ];
 
     /// <summary>The first date among some words; null if there is none, or if it has passed.</summary>
     public static AskedDate? Find(ImmutableArray<QuestionWord> typed, DateOnly today)
@@ -50,8 +34,9 @@ internal sealed record AskedDate(DateOnly Date, ImmutableArray<QuestionWord> Wor
 
     private static DateOnly? FindComingDate(string dayWord, string monthWord, DateOnly today)
     {
-        var month = Array.FindIndex(monthNames, it => it.Contains(monthWord)) + 1;
-        if (month == 0 || ParseNumber(dayWord) is not { } day)
+        // "Jul" is Christmas.
+        var month = monthWord == "jul" ? null : MonthNames.MonthNumberOf(monthWord);
+        if (month is null || ParseNumber(dayWord) is not { } day)
         {
             return null;
         }

@@ -74,10 +74,11 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
         var rest = best.ExceptBy(promoted.Select(it => it.Cursor.Number), it => it.Cursor.Number).ToArray();
         ImmutableArray<FoundRow> page = [.. request.After is null ? promoted : [], .. rest.Take(PageSize)];
         var next = rest.Length > PageSize ? page[^1].Cursor : null;
+        LocalHitSorter sorter = new(sources, question, request.Now) { Named = [.. named.Select(it => it.Id)] };
         var local =
             hasWords && question.HasFilter
-                ? await FindLocal(question, criteria, named, cancellation)
-                : SortComing(question, question.HasFilter ? named : page, named);
+                ? await FindLocal(sorter, criteria, cancellation)
+                : SortComing(sorter, question.HasFilter ? named : page);
         var others = page.ExceptBy(local.Select(it => it.Row.Id), it => it.Id);
         return new(question, criteria, local, [.. others], next) { AreWordsMissing = !checksFirst && page.IsEmpty };
     }
@@ -127,9 +128,8 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
     }
 
     private async Task<ImmutableArray<LocalHit>> FindLocal(
-        ParsedQuestion question,
+        LocalHitSorter sorter,
         ImmutableArray<SearchCriterion> criteria,
-        ImmutableArray<FoundRow> named,
         CancellationToken cancellation
     )
     {
@@ -138,20 +138,13 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
         var inTitle = rows.IsEmpty
             ? []
             : await local.FindNewest(SearchTiers.AnyFormInTitle(criteria), MaxLocalHits, cancellation);
-        LocalHitSorter sorter = new(sources, question, request.Now);
-        return sorter.Sort(rows, [.. inTitle.Select(it => it.Id)], [.. named.Select(it => it.Id)]);
+        return sorter.Sort(rows, [.. inTitle.Select(it => it.Id)]);
     }
 
     /// <summary>An activity that is over keeps its place among the texts.</summary>
-    private ImmutableArray<LocalHit> SortComing(
-        ParsedQuestion question,
-        ImmutableArray<FoundRow> rows,
-        ImmutableArray<FoundRow> named
-    )
+    private static ImmutableArray<LocalHit> SortComing(LocalHitSorter sorter, ImmutableArray<FoundRow> rows)
     {
         var inTitle = rows.Where(HasTitleTier).Select(it => it.Id);
-        LocalHitSorter sorter = new(sources, question, request.Now);
-        var hits = sorter.Sort([.. rows.Where(IsLocal)], [.. inTitle], [.. named.Select(it => it.Id)]);
-        return hits.RemoveAll(it => it.Fit == HitFit.Over);
+        return sorter.Sort(rows.Where(IsLocal), [.. inTitle]).RemoveAll(it => it.Fit == HitFit.Over);
     }
 }

@@ -22,20 +22,21 @@ internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion quest
 {
     private readonly DateOnly _today = Oslo.DayOf(now);
 
-    /// <summary>Other places and days are kept only if nothing fits.</summary>
-    /// <param name="rows">The hits.</param>
+    /// <summary>The ids of the hits whose title has the whole question. No filter hides them.</summary>
+    public HashSet<string> Named { get; init; } = [];
+
+    /// <summary>Other places are kept only if nothing fits. Other days stay: "drakk i helga" asks for no weekend.</summary>
     /// <param name="inTitle">The ids of those whose title has the words.</param>
-    /// <param name="named">The ids of those whose title has the whole question. No filter hides them.</param>
-    public ImmutableArray<LocalHit> Sort(ImmutableArray<FoundRow> rows, HashSet<string> inTitle, HashSet<string> named)
+    public ImmutableArray<LocalHit> Sort(IEnumerable<FoundRow> rows, HashSet<string> inTitle)
     {
         var assessed = rows.Select(it => Assess(it, inTitle.Contains(it.Id))).OfType<LocalHit>();
         var hits = assessed.Select(it => it with { IsInTitle = inTitle.Contains(it.Row.Id) }).ToArray();
         var doesAnyFit = hits.Any(it => it.Fit == HitFit.Fits && (it.Row.Kind != ThingKind.Centre || it.IsInTitle));
         return
         [
-            .. hits.Where(it => !doesAnyFit || PassesFilters(it) || named.Contains(it.Row.Id))
+            .. hits.Where(it => !doesAnyFit || IsWithinReach(it) || Named.Contains(it.Row.Id))
                 .OrderBy(it => it.Fit)
-                .ThenByDescending(it => named.Contains(it.Row.Id))
+                .ThenByDescending(it => Named.Contains(it.Row.Id))
                 .ThenBy(it => it.Distance ?? int.MaxValue)
                 .ThenByDescending(it => it.IsInTitle)
                 .ThenByDescending(it => it.FirstDate?.Place.IsOnline == true)
@@ -43,8 +44,7 @@ internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion quest
         ];
     }
 
-    private bool PassesFilters(LocalHit hit) =>
-        hit.Fit is HitFit.Fits or HitFit.Online || (question.Days.Dates.IsEmpty && hit.Distance <= PlaceLocator.Reach);
+    private static bool IsWithinReach(LocalHit hit) => hit.Fit < HitFit.Elsewhere || hit.Distance <= PlaceLocator.Reach;
 
     /// <summary>Null for an item that was published or withdrawn during this search.</summary>
     private LocalHit? Assess(FoundRow row, bool isInTitle)
@@ -67,17 +67,11 @@ internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion quest
 
     private LocalHit Assess(FoundRow row, PlacedOffering offering)
     {
-        var standIns = sources.ActivitiesReplacingDatesOf(offering.View);
-        var asked = DatesOnAskedDays([offering], standIns);
+        var (asked, coming) = ListDates([offering], sources.ActivitiesReplacingDatesOf(offering.View));
         var isByAppointment = offering.View.Facts.Times.Times.IsEmpty;
         var isOver = !isByAppointment && offering.FirstPossibleDayFrom(_today) is null;
         var fit = isOver ? HitFit.Over : FitOf(offering.MapPosition, offering.DisplayedPlace.IsOnline, asked.Any());
-        return new(
-            row,
-            fit,
-            question.Place?.DistanceTo(offering.MapPosition),
-            asked.Concat(ComingDates([offering], standIns))
-        );
+        return new(row, fit, question.Place?.DistanceTo(offering.MapPosition), asked.Concat(coming));
     }
 
     private LocalHit Assess(FoundRow row, PlacedActivity activity)
@@ -89,9 +83,9 @@ internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion quest
             return new(row, HitFit.Over, distance, Dates: []);
         }
 
-        var asked = DatesOnAskedDays([], [activity]);
+        var (asked, coming) = ListDates(offerings: [], [activity]);
         var fit = FitOf(activity.MapPosition, activity.DisplayedPlace.IsOnline, asked.Any());
-        return new(row, fit, distance, asked.Concat(ComingDates([], [activity])));
+        return new(row, fit, distance, asked.Concat(coming));
     }
 
     private HitFit FitOf(Place? position, bool isOnline, bool isOnDay)
@@ -110,26 +104,21 @@ internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion quest
         return isNear ? HitFit.OtherDay : HitFit.Elsewhere;
     }
 
-    private IEnumerable<Occurrence> DatesOnAskedDays(
+    private (IEnumerable<Occurrence> OnAskedDays, IEnumerable<Occurrence> Coming) ListDates(
         ImmutableArray<PlacedOffering> offerings,
         IEnumerable<PlacedActivity> activities
-    ) =>
-        from day in question.Days.Dates
-        from date in DatesIn(new(day, day), offerings, activities)
-        where date.Ends > question.Days.StartOn(day, now)
-        select date;
+    )
+    {
+        var onAskedDays =
+            from day in question.Days.Dates
+            from date in DatesIn(new(day, day))
+            where date.Ends > question.Days.StartOn(day, now)
+            select date;
+        return (onAskedDays, DatesIn(new(_today, _today.AddYears(1))));
 
-    private IEnumerable<Occurrence> ComingDates(
-        ImmutableArray<PlacedOffering> offerings,
-        IEnumerable<PlacedActivity> activities
-    ) => DatesIn(new(_today, _today.AddYears(1)), offerings, activities);
-
-    private IEnumerable<Occurrence> DatesIn(
-        Period period,
-        ImmutableArray<PlacedOffering> offerings,
-        IEnumerable<PlacedActivity> activities
-    ) =>
-        Agenda
-            .OccurrencesInPeriod(offerings, activities, sources.DatesReplacedByActivities, period, now)
-            .Where(it => it.Ends > now && !it.IsCancelled && it.Precision != TimePrecision.Rough);
+        IEnumerable<Occurrence> DatesIn(Period period) =>
+            Agenda
+                .OccurrencesInPeriod(offerings, activities, sources.DatesReplacedByActivities, period, now)
+                .Where(it => it.Ends > now && !it.IsCancelled && it.Precision != TimePrecision.Rough);
+    }
 }

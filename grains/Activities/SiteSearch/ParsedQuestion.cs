@@ -16,12 +16,8 @@ internal sealed record ParsedQuestion(
 
     public bool IsRewritten => Typed.Except(Words).Any(it => !it.IsStopWord);
 
-    public static ParsedQuestion Literal(ImmutableArray<QuestionWord> typed) =>
-        new(typed, typed, Place: null, AskedDays.None);
-
     /// <summary>Matches the documents that have all of some words, in any form.</summary>
-    public static Clause MatchAll(IEnumerable<QuestionWord> words) =>
-        SearchTiers.AnyFormAnywhere(SearchCriterion.ParseQuery(QuestionWord.Join(words)));
+    public static Clause MatchAll(string words) => SearchTiers.AnyFormAnywhere(SearchCriterion.ParseQuery(words));
 
     public ParsedQuestion WithPlace(AskedPlace place) =>
         this with

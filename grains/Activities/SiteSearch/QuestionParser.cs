@@ -34,7 +34,7 @@ internal sealed class QuestionParser(SearchScope scope, CentreDirectory director
             // "Yoga i Ski" means the town, although other texts are about skiing.
             var followsNear = FollowsWordForNear(typed, place.Words[0]);
             var hasCentre = directory.CentresById.Values.Any(it => it.Location == place.Sought.Place);
-            var asWords = followsNear || hasCentre ? question.Words : place.Words;
+            var asWords = QuestionWord.Join(followsNear || hasCentre ? question.Words : place.Words);
             var canBePlace = given is null || followsNear;
             if (canBePlace && !await scope.HasMatch(ParsedQuestion.MatchAll(asWords), cancellation))
             {
@@ -54,11 +54,13 @@ internal sealed class QuestionParser(SearchScope scope, CentreDirectory director
     }
 
     private CentreWithHours[] CentresNamed(QuestionWord word) =>
-        [.. directory.CentresById.Values.Where(it => StartsWithWord(it.Profile.Name, word.Text))];
+        [
+            .. directory.CentresById.Values.Where(it =>
+                FirstWordOf(it).Equals(word.Text, StringComparison.OrdinalIgnoreCase)
+            ),
+        ];
 
-    private static bool StartsWithWord(string name, string word) =>
-        name.StartsWith(word, StringComparison.OrdinalIgnoreCase)
-        && (name.Length == word.Length || name[word.Length] == ' ');
+    private static string FirstWordOf(CentreWithHours centre) => centre.Profile.Name.Split(' ')[0];
 
     private static bool FollowsWordForNear(ImmutableArray<QuestionWord> typed, QuestionWord word) =>
         !char.IsDigit(word.Key[0])

@@ -1,5 +1,4 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.OpenDoors;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Search;
 
@@ -37,31 +36,21 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
         );
         var otherHits = things[local.Length..].Select(it => new SiteHit(it, HitFit.Fits, Distance: null));
         var localEnd = request.LocalOffset + local.Length;
-        return DescribeQuestion(request, hits, doors) with
-        {
-            LocalHits = await WithCurrentSeats([.. localHits], cancellation),
-            NextLocalOffset = local.Length > 0 && localEnd < hits.Local.Length ? localEnd : null,
-            Hits = [.. otherHits],
-            Next = request.LocalOffset == 0 ? hits.Next : null,
-            Agenda = question.Words.IsEmpty ? await ReadAgenda(new(sources, question, request.Now), cancellation) : [],
-        };
-    }
-
-    private static SiteAnswer DescribeQuestion(SiteQuestion request, QuestionHits hits, OpenCentres doors)
-    {
-        var question = hits.Question;
-        var place = question.Place;
+        var place = question.Place?.Sought;
         return new(
             Words: question.IsRewritten ? QuestionWord.Join(question.Words) : request.Text,
-            question.Days.Dates,
-            question.Days.IsEvening,
-            place?.Sought.ToNearestCentresResult(doors.StatusesByDistanceFrom(place.Sought.Place)),
+            place?.ToNearestCentresResult(doors.StatusesByDistanceFrom(place.Place)),
             RemovePlace(request.Text, question),
             question.IsRewritten
         )
         {
             Needs = [.. hits.Needs.Select(it => it.Name)],
             AreTextsFirst = hits.AreTextsFirst,
+            LocalHits = await WithCurrentSeats([.. localHits], cancellation),
+            NextLocalOffset = local.Length > 0 && localEnd < hits.Local.Length ? localEnd : null,
+            Hits = [.. otherHits],
+            Next = request.LocalOffset == 0 ? hits.Next : null,
+            Agenda = question.Words.IsEmpty ? await ReadAgenda(new(sources, question, request.Now), cancellation) : [],
         };
     }
 

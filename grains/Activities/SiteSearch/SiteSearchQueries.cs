@@ -47,39 +47,26 @@ internal sealed class SiteSearchQueries(
         var given = sought is null ? null : new AskedPlace(sought, Words: []);
         if (request.IsLiteral || typed.IsEmpty)
         {
-            return await finder.Find(ParsedQuestion.Literal(typed) with { Place = given }, cancellation);
+            return await finder.Find(new(typed, Words: typed, given, AskedDays.None), cancellation);
         }
 
         QuestionParser parser = new(scope, sources.Directory, needs);
         var question = await parser.Parse(typed, given, Oslo.DayOf(request.Now), cancellation);
-        var first = await finder.Find(question, cancellation);
-        SecondTry secondTry = new(scope, titles, GrainFactory, needs);
-        var best = await TryOtherSpellings(first, finder, secondTry, cancellation);
-        return await new NeedFinder(scope, sources, needs, request).AddHitsOfNeeds(question, best, cancellation);
-    }
-
-    private static async Task<QuestionHits> TryOtherSpellings(
-        QuestionHits first,
-        HitFinder finder,
-        SecondTry secondTry,
-        CancellationToken cancellation
-    )
-    {
-        var question = first.Question;
-        if (first.AreWordsMissing)
+        var hits = await finder.Find(question, cancellation);
+        SecondTry secondTry = new(scope, titles, needs);
+        if (hits.AreWordsMissing && await secondTry.Rewrite(question, cancellation) is { } rewritten)
         {
-            var rewritten = await secondTry.Rewrite(question, cancellation);
-            var second = rewritten is null ? first : await finder.Find(rewritten, cancellation);
-            return second.AreWordsMissing ? first : second;
+            var second = await finder.Find(rewritten, cancellation);
+            hits = second.AreWordsMissing ? hits : second;
         }
 
-        if (!question.HasFilter || first.DoesAnyFit)
+        var areAllElsewhere = hits is { Question.HasFilter: true, AreWordsMissing: false, DoesAnyFit: false };
+        if (areAllElsewhere && SecondTry.WithClosestVariant(hits.Question) is { } variant)
         {
-            return first;
+            var nearer = await finder.Find(variant, cancellation);
+            hits = nearer.DoesAnyFit ? nearer : hits;
         }
 
-        var variant = SecondTry.SplitCompounds(question) ?? SecondTry.AsPrefix(question);
-        var nearer = variant is null ? first : await finder.Find(variant, cancellation);
-        return nearer.DoesAnyFit ? nearer : first;
+        return await new NeedFinder(scope, sources, needs, request).AddHitsOfNeeds(question, hits, cancellation);
     }
 }

@@ -7,7 +7,9 @@ namespace NetworkBackend.SiteSearch;
 /// Keeps the words of the indexed titles in this silo's memory, as candidates for corrections. Some are not public, or
 /// no longer, so check a word with <see cref="MatchTitlesWith"/> before showing it. Thread-safe.
 /// </summary>
-internal sealed class TitleVocabulary(IReadModel readModel, TimeProvider clock) : ISingleton, IDisposable
+internal sealed class TitleVocabulary(IReadModel readModel, IGrainFactory grains, TimeProvider clock)
+    : ISingleton,
+        IDisposable
 {
     /// <summary>
     /// Centres, offerings and pages come first, and then the newest of the rest. A visitor waits while they are read.
@@ -36,15 +38,11 @@ internal sealed class TitleVocabulary(IReadModel readModel, TimeProvider clock) 
     public async Task<ImmutableArray<string>> ReadWords(CancellationToken cancellation)
     {
         // The position is read first: titles that are newer than it are merely read once more.
-        var last = await readModel.Query(
-            $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
-            row => row.Long("seq"),
-            cancellation
-        );
+        var position = await grains.ChangeQueries.Last(cancellation);
         await _renewing.WaitAsync(cancellation);
         try
         {
-            await RenewTo(last.SingleOrDefault(), cancellation);
+            await RenewTo(position, cancellation);
             return _words;
         }
         finally

@@ -89,7 +89,7 @@ internal static class WordVariants
     }
 
     /// <summary>Empty if it is no compound, or if the search would ignore a part: "ettervern" is not "vern".</summary>
-    public static ImmutableArray<string> SplitCompound(string word)
+    private static ImmutableArray<string> SplitCompound(string word)
     {
         var parts = Compounds.SplitPlainSpelling(word);
         if (parts.IsEmpty && !Lexicon.CanonicalWordsByForm.ContainsKey(word))

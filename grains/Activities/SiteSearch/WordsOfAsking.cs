@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using NetworkBackend.Places;
 using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.SiteSearch;
@@ -9,6 +10,9 @@ namespace NetworkBackend.SiteSearch;
 /// </summary>
 internal static class WordsOfAsking
 {
+    /// <summary>A shorter word is one letter away from too many others.</summary>
+    private const int MinMisspeltLength = 8;
+
     private static readonly string[] lines =
     [
         // Question words and courtesies.
@@ -43,6 +47,9 @@ internal static class WordsOfAsking
         .ToFrozenSet(StringComparer.Ordinal);
 
     public static bool Contains(string word) => words.Contains(word);
+
+    public static bool IsMisspelt(string word) =>
+        word.Length >= MinMisspeltLength && words.Any(it => EditDistance.IsAtMostOne(word, it));
 
     /// <summary>A short word without its Norwegian letters is often another word: får is not far.</summary>
     private static IEnumerable<string> WithPlainSpellings(string word) => WordForms.PlainSpellings(word).Prepend(word);

@@ -192,14 +192,7 @@ public class FindingSomewhereToGoNow
                 var now = At(Tuesday, hour);
                 var openCentres = directory.OpenCentresAt(now);
                 var list = await List(openCentres, home, now);
-                SiteAnswer answer = new(
-                    Words: "",
-                    Days: [],
-                    IsEvening: false,
-                    From(openCentres, home),
-                    TextWithoutPlace: "",
-                    IsRewritten: true
-                );
+                SiteAnswer answer = new(Words: "", From(openCentres, home), TextWithoutPlace: "", IsRewritten: true);
                 SearchPageModel model = new(new() { Words = home }, answer, Help: [])
                 {
                     Surroundings = new(Surroundings.DoorsAround(answer.Place!), Items: []),

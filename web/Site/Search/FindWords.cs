@@ -45,15 +45,11 @@ internal static class FindWords
             new(HelpKind.Telephone, "22 40 00 40", "Kirkens SOS", words["Noen å snakke med", "Nokon å snakke med", "Someone to talk to"]),
         ];
 
-        /// <summary>Says how a question was understood, e.g. "Vi søkte etter «yoga» nær Hamar."</summary>
-        public string DescribeSearch(SiteAnswer answer, DateOnly today)
-        {
-            var subjects = answer.Needs.Select(words.NameOf).Prepend(answer.Words).Where(it => it.Length > 0).Distinct(StringComparer.OrdinalIgnoreCase);
-            var subject = answer.Words is ""
-                ? words["det som finnes", "det som finst", "what there is"]
-                : words.JoinWithAnd([.. subjects.Select(words.InQuotationMarks)]);
-            return $"{words["Vi søkte etter", "Vi søkte etter", "We searched for"]} {subject} {words.DescribeFilters(answer, today)}".TrimEnd() + ".";
-        }
+        /// <summary>It speaks of her word, and never of what the town has.</summary>
+        public string WordWasNotFoundNear(string word, string place) => words[
+            $"Vi fant ikke ordet {word} i tilbudene nær {place}. Det kan hete noe annet, så se gjerne gjennom listen.",
+            $"Vi fann ikkje ordet {word} i tilboda nær {place}. Det kan heite noko anna, så sjå gjerne gjennom lista.",
+            $"The word {word} did not come up near {place}. It may go by another name, so have a look through the list."];
 
         /// <summary>For example "I dag kl. 18" or "Tirsdag 19. januar kl. 12".</summary>
         public string DescribeStart(Occurrence date, SiteContext at)
@@ -63,21 +59,6 @@ internal static class FindWords
                 ? NorwegianDates.Capitalise(NorwegianDates.FormatRelativeDay(starts, words, at.Now))
                 : NorwegianDates.FormatDateWithWeekday(starts, words, at.Today);
             return date.Precision == TimePrecision.Exact ? $"{day} {words.AtClock} {NorwegianDates.FormatTime(starts, words)}" : day;
-        }
-
-        /// <summary>Says the place and the days of a question, e.g. "nær Hamar tirsdag 5. januar"; empty without them.</summary>
-        private string DescribeFilters(SiteAnswer answer, DateOnly today)
-        {
-            var days = answer.Days.Select(it => NorwegianDates.FormatDateWithWeekday(it.ToDateTime(default), words, today));
-            var isRange = answer.Days is [var first, _, _, .., var last] && first.AddDays(answer.Days.Length - 1) == last;
-            var listedDays = isRange ? NorwegianDates.FormatDateRange(answer.Days[0], answer.Days[^1], words, today) : words.JoinWithAnd([.. days]);
-            string?[] parts =
-            [
-                answer.Place is { } place ? $"{words.Near} {place.Name}" : null,
-                answer.Days.IsEmpty ? null : words[listedDays.ToLowerInvariant(), listedDays.ToLowerInvariant(), $"on {listedDays}"],
-                answer.IsEvening ? words["om kvelden", "om kvelden", "in the evening"] : null,
-            ];
-            return string.Join(' ', parts.OfType<string>());
         }
 
         /// <summary>A heading names the subject, and never says that something fits.</summary>
@@ -101,13 +82,11 @@ internal static class FindWords
                     : words[$"Treff på {subject}{where}", $"Treff på {subject}{where}", $"Results for {subject}{where}"];
             }
 
-            var name = words.NameOf(first) + (others.IsEmpty ? "" : words[" med mer", " med meir", " and more"]);
+            var name = words[first.Bokmal, first.Nynorsk, first.English] + (others.IsEmpty ? "" : words[" med mer", " med meir", " and more"]);
             return first.IsTopic
                 ? words[$"Tilbud om {name}{where}", $"Tilbod om {name}{where}", $"About {name}{where}"]
                 : words[$"Tilbud{where}: {name}", $"Tilbod{where}: {name}", $"On offer{where}: {name}"];
         }
-
-        private string NameOf(NeedName need) => words[need.Bokmal, need.Nynorsk, need.English];
 
         public string DeadlineOfHit(string date) => words[$"frist {date}", $"frist {date}", $"deadline {date}"];
 

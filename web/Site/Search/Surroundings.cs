@@ -39,7 +39,7 @@ public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<Sit
     {
         if (answer.Place is not { } place)
         {
-            return new(await grains.DoorQueries.ToVisit([], FewCentres, at.Now, cancellation), []);
+            return new(await grains.DoorQueries.ToVisit(preferred: [], FewCentres, at.Now, cancellation), Items: []);
         }
 
         AgendaSelection selection = new(at.Today, at.Today.AddMonths(3))
@@ -68,7 +68,18 @@ public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<Sit
 
     /// <summary>A result that does not come from the index.</summary>
     internal static FoundThing ToThing(ThingKind kind, string id, string title, string language) =>
-        new(kind, id, Date: null, language, new(title, []), new("", []), [], [], [], new(Tier: 0, Number: 0));
+        new(
+            kind,
+            id,
+            Date: null,
+            language,
+            new MarkedText(title, Marks: []),
+            Snippet: new MarkedText(Text: "", Marks: []),
+            Centres: [],
+            Networks: [],
+            Topics: [],
+            Place: new SearchCursor(Tier: 0, Number: 0)
+        );
 
     private static bool IsWithinReach(Door door) => door is { TakesVisitors: true, Distance: <= PlaceLocator.Reach };
 

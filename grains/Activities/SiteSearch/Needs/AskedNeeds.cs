@@ -102,6 +102,10 @@ internal sealed record AskedNeeds(ImmutableArray<NeedMention> Mentions)
     public ImmutableArray<QuestionWord> UnknownAmong(ImmutableArray<QuestionWord> words) =>
         words.RemoveAll(it => !it.IsSubject || Includes(it));
 
+    /// <summary>The words that name one of some needs without the help of other words.</summary>
+    public IEnumerable<QuestionWord> SingleWordsFor(ImmutableArray<Need> needs) =>
+        Mentions.Where(it => it.Words.Length == 1 && needs.Contains(it.Need)).Select(it => it.Words[0]);
+
     /// <summary>How much of the question some needs answer. A word that names two needs counts once.</summary>
     public int CountMentionsOf(IEnumerable<Need> needs) =>
         Mentions.Where(it => needs.Contains(it.Need)).DistinctBy(it => it.Words[0]).Count();

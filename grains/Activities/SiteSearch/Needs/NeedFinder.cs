@@ -44,12 +44,16 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
 
         // News and responses answer "rapport om ensomhet", but not "ensomhet" alone.
         var hasOtherSubject = needs.UnknownAmong(question.Words).Any(it => !wordsOfDegree.Contains(it.Key));
+
+        // Somebody who asks how is best answered by a text that has her words in its title.
+        var isExplained =
+            question.Typed[0].Key is "hvordan" or "korleis" or "how" && hits.Others.Any(HitFinder.HasTitleTier);
         return hits with
         {
             Criteria = [.. hits.Criteria, .. needs.Sought.SelectMany(it => it.Written)],
             Local = local,
             Needs = local.Length > direct.Length ? needs.Sought : [],
-            AreTextsFirst = hits.AreTextsFirst && hasOtherSubject,
+            AreTextsFirst = hits.AreTextsFirst && (hasOtherSubject || isExplained),
         };
     }
 
@@ -73,16 +77,19 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
         List<(Need Need, FoundRow Row)> matches = [];
         foreach (var need in needs.Sought.Concat(needs.Preferred))
         {
-            var found = await Search([need], SearchTiers.AnyFormAnywhere, cancellation);
+            var found = await Search(need.Written, SearchTiers.AnyFormAnywhere, cancellation);
             matches.AddRange(found.Select(row => (need, row)));
         }
 
         var sought = needs.Sought;
         var rows = matches.Where(it => sought.Contains(it.Need)).Select(it => it.Row).DistinctBy(it => it.Id);
-        var hits = Sort(question, rows);
+        var hits = SortComing(question, rows);
 
         // A group for those who drink does not help a wife, however near it is.
-        var forRelatives = Sort(question, matches.Where(it => it.Need == Need.OfAllRelatives).Select(it => it.Row));
+        var forRelatives = SortComing(
+            question,
+            matches.Where(it => it.Need == Need.OfAllRelatives).Select(it => it.Row)
+        );
         if (forRelatives is [{ Fit: not HitFit.Fits }, ..])
         {
             hits = forRelatives;
@@ -93,39 +100,35 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
             return direct;
         }
 
-        var inTitle = await Search(sought, SearchTiers.AnyFormInTitle, cancellation);
+        var inTitle = await Search(sought.SelectMany(it => it.Written), SearchTiers.AnyFormInTitle, cancellation);
+        var ownWords = SearchCriterion.ParseQuery(QuestionWord.Join(needs.SingleWordsFor(sought)));
+        var withOwnWord = ownWords.IsEmpty ? [] : await Search(ownWords, SearchTiers.AnyFormAnywhere, cancellation);
         var ofRelationships = needs.Relationships.IsEmpty
             ? []
-            : await Search(Need.Relationships, SearchTiers.AnyFormAnywhere, cancellation);
+            : await Search(Need.Relationships.SelectMany(it => it.Written), SearchTiers.AnyFormAnywhere, cancellation);
         NeedRanking ranking = new(needs, sources, matches.ToLookup(it => it.Row.Id, it => it.Need))
         {
             WithWords = [.. direct.Select(it => it.Row.Id)],
+            WithOwnWord = [.. withOwnWord.Select(it => it.Id)],
             WithNeedInTitle = [.. inTitle.Select(it => it.Id)],
             WithRelationship = [.. ofRelationships.Select(it => it.Id)],
         };
         return ranking.Order(direct.UnionBy(hits, it => it.Row.Id));
     }
 
-    /// <summary>
-    /// Leaves out what has no more dates, and far places if something fits. Other days stay, because "drakk i helga"
-    /// asks for no weekend.
-    /// </summary>
-    private ImmutableArray<LocalHit> Sort(ParsedQuestion question, IEnumerable<FoundRow> rows)
+    private ImmutableArray<LocalHit> SortComing(ParsedQuestion question, IEnumerable<FoundRow> rows)
     {
-        ImmutableArray<FoundRow> all = [.. rows];
         LocalHitSorter sorter = new(sources, question, request.Now);
-        var hits = sorter.Sort(all, inTitle: [], named: [.. all.Select(it => it.Id)]);
-        var firstOmitted = hits is [{ Fit: HitFit.Fits }, ..] ? HitFit.Elsewhere : HitFit.Over;
-        return hits.RemoveAll(it => it.Fit >= firstOmitted);
+        return sorter.Sort(rows, inTitle: []).RemoveAll(it => it.Fit == HitFit.Over);
     }
 
     private Task<ImmutableArray<FoundRow>> Search(
-        ImmutableArray<Need> wanted,
+        IEnumerable<SearchCriterion> words,
         Func<ImmutableArray<SearchCriterion>, Clause> match,
         CancellationToken cancellation
     )
     {
-        Clause.Any anyWord = new([.. wanted.SelectMany(it => it.Written).Select(it => match([it]))]);
+        Clause.Any anyWord = new([.. words.Select(it => match([it]))]);
         return scope.Only(isOfferingOrActivity).FindNewest(anyWord, HitFinder.MaxLocalHits, cancellation);
     }
 }

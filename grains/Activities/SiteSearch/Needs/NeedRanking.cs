@@ -22,6 +22,9 @@ internal sealed class NeedRanking(AskedNeeds needs, AgendaSources sources, ILook
     /// <summary>The ids of those that have all words of the question.</summary>
     public required HashSet<string> WithWords { get; init; }
 
+    /// <summary>The ids of those that have a word by which the question names a need, such as "babyen".</summary>
+    public required HashSet<string> WithOwnWord { get; init; }
+
     /// <summary>The ids of those whose title has a word of a need.</summary>
     public required HashSet<string> WithNeedInTitle { get; init; }
 
@@ -38,6 +41,7 @@ internal sealed class NeedRanking(AskedNeeds needs, AgendaSources sources, ILook
                 .ThenBy(it => it.Distance ?? int.MaxValue)
                 .ThenBy(it => Need.All.IndexOf(needsById[it.Row.Id].FirstOrDefault(Need.All[^1])))
                 .ThenByDescending(it => it.Row.Kind == ThingKind.Offering)
+                .ThenByDescending(it => WithOwnWord.Contains(it.Row.Id))
                 .ThenByDescending(it => WithNeedInTitle.Contains(it.Row.Id))
                 .ThenByDescending(it => needsById[it.Row.Id].Count()),
         ];

@@ -124,7 +124,34 @@ public partial class AskingTheSite
 
         await site.Finds("insomnia tønsberg", "Filmklubb", "Søvnskolen", "Bedre søvn");
         await site.FindsFirst("angst tønsberg", "Angstringen");
+        await site.FindsFirst("angst tønsbreg", "Angstringen");
         await site.EndOfferings(added);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task the_offering_with_her_own_word_for_a_need_comes_first(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        string[] added =
+        [
+            await site.AddOffering("kompasset", "Pappagruppe", "fri"),
+            await site.AddOffering("kompasset", "Den første tiden", "sun", body: "Babyen blir med."),
+        ];
+
+        await site.Finds("klarer ikke glede meg over babyen", "Den første tiden", "Pappagruppe");
+        await site.EndOfferings(added);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_question_of_how_gets_the_text_with_its_title_first(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.AddNews("regnbyen", "Slik blir du erfaringskonsulent");
+        var talk = await site.AddOffering("kompasset", "Torsdagstimen", "sun", body: "Møt en erfaringskonsulent.");
+
+        await site.Finds("hvordan blir man erfaringskonsulent", "Slik blir du erfaringskonsulent", "Torsdagstimen");
+        await site.Finds("erfaringskonsulent", "Torsdagstimen", "Slik blir du erfaringskonsulent");
+        await site.EndOfferings(talk);
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

@@ -29,11 +29,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.FindsFirst("yoga on Mondays", "Rolig yoga");
         await site.FindsFirst("yoga hamar onsdag", "Yoga i skogen");
         await site.FindsFirst("yoga 18. november", "Yoga i skogen");
-        Assert.Contains(
-            "nær Bergen 9.–15. november.",
-            TextsIn(await site.Ask("yoga bergen neste uke"), ".searched")[0],
-            StringComparison.Ordinal
-        );
+        await site.FindsFirst("yoga bergen neste uke", "Rolig yoga");
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -124,6 +120,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
     {
         var site = await sites.On(kind);
         await site.Finds("Skogstua åpningstider", "Skogstua");
+        await site.Finds("skogstua åpningstidre", "Skogstua");
         await site.Finds("er skogstua åpent på lørdag", "Skogstua");
         await site.Finds("hvor kan jeg få hjelp med angst?", "Sosial angst");
         await site.Finds("kvar finn eg noko om svevn", "Bedre søvn");
@@ -185,14 +182,9 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
     {
         var site = await sites.On(kind);
         var page = await site.Ask("joga hamar tomorrow", "/en");
-        var status = page.QuerySelector(".searched")!;
-        var literal = await site.Open(status.QuerySelector("a")!.GetAttribute("href")!);
+        var literal = await site.Open(page.QuerySelector(".searched a")!.GetAttribute("href")!);
 
-        Assert.Contains(
-            "We searched for ‘yoga’ near Hamar on Wednesday 4 November.",
-            status.TextContent,
-            StringComparison.Ordinal
-        );
+        Assert.Equal("Results for ‘yoga’", HeadingsIn(page)[0]);
         Assert.Empty(TitlesIn(literal));
         await site.Finds("yoga «hamar»");
     }
@@ -201,7 +193,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
     public async Task every_question_gets_the_same_card_first_and_is_never_told_that_nothing_fits(DatabaseKind kind)
     {
         var site = await sites.On(kind);
-        string[] questions = ["", "***", "yoga", "selvmord hamar", "tauet henger klart", "kurs bergen", "engstelig"];
+        string[] questions = ["", "***", "yoga", "selvmord hamar", "tauet henger klart", "yoga bergen", "engstelig"];
         foreach (var question in questions)
         {
             var page = await site.Ask(question);
@@ -210,6 +202,24 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
             Assert.Equal(["#hjelpetelefoner", "tel:113", "tel:112", "tel:116117", "tel:116123"], links.Take(5));
             Assert.Equal(["116 006", "116 111"], TextsIn(page, "#hjelpetelefoner a").Take(2));
             Assert.DoesNotMatch("(?i)ingen (treff|tilbud)|fant (ikke|ingen)", page.TextContent);
+        }
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task the_surroundings_name_a_missing_word_but_no_sentence_or_word_of_danger(DatabaseKind kind)
+    {
+        const string Sentence = ".around h2 + p";
+        var site = await sites.On(kind);
+        foreach (var question in new[] { "lesesirkel bergen", "padel bergen" })
+        {
+            var sentence = Assert.Single(TextsIn(await site.Ask(question), Sentence));
+            Assert.Contains("kan hete noe annet", sentence, StringComparison.Ordinal);
+        }
+
+        string[] others = ["bergen", "yoga bergen", "selvmord bergen", "vold bergen", "tauet henger klart bergen"];
+        foreach (var question in others)
+        {
+            Assert.Empty(TextsIn(await site.Ask(question), Sentence));
         }
     }
 
