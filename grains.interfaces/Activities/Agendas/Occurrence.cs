@@ -204,7 +204,7 @@ public sealed partial record Occurrence(
     public DateTimeOffset? MovedTo() =>
         IsCancelled
         && Activity is { State: not (ActivityState.Cancelled or ActivityState.Postponed) }
-        && Activity.MovedFrom == Starts
+        && Activity.History?.FormerStarts?.Contains(Starts) == true
             ? Activity.Starts
             : null;
 

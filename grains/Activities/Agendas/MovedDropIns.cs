@@ -1,4 +1,4 @@
-using NetworkBackend.Offerings;
+using System.Globalization;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Agendas;
@@ -6,26 +6,24 @@ namespace NetworkBackend.Agendas;
 /// <summary>Nobody signs up for a drop-in, so only the list can tell people that it has moved. Pure.</summary>
 internal static class MovedDropIns
 {
-    /// <summary>The day from which a drop-in was moved, as cancelled; empty for other activities.</summary>
+    /// <summary>The days from which a drop-in was moved, as cancelled; empty for other activities.</summary>
     public static IEnumerable<Occurrence> VacatedDays(PlacedActivity activity, DateTimeOffset now)
     {
-        if (activity.View is not { MovedFrom: { } starts, Profile.Access: OfferingAccess.WalkIn })
+        if (activity.View.History is not { FormerStarts: { } formerStarts } history)
         {
             return [];
         }
 
-        var day = Oslo.DayOf(starts);
         var first = ActivityOccurrences.Of(activity, now).First();
-        var vacated = first.AsCancelled(OccurrenceCause.CalledOff, reason: null) with
-        {
-            Id = $"{first.Id}-moved",
-            Day = day,
-            Starts = starts,
-            Ends = starts + (first.Ends - first.Starts),
-        };
-        var isListedThen =
-            activity.MeetingDays.Any(it => it.Day == day)
-            || activity.View.History?.Dropped.Any(it => it.Day == day) == true;
-        return isListedThen ? [] : [vacated];
+        return from starts in formerStarts
+            let day = Oslo.DayOf(starts)
+            where !history.Dropped.Any(it => it.Day == day)
+            select first.AsCancelled(OccurrenceCause.CalledOff, reason: null) with
+            {
+                Id = string.Create(CultureInfo.InvariantCulture, $"{first.Id}-moved-{day:yyyyMMdd}"),
+                Day = day,
+                Starts = starts,
+                Ends = starts + (first.Ends - first.Starts),
+            };
     }
 }

@@ -230,7 +230,7 @@ internal sealed class SelectedAgenda(
     /// <summary>A course that gives seats to an offering leaves such a day to the offering's own date.</summary>
     private IEnumerable<Occurrence> CancelledCourseDays(ImmutableArray<PlacedActivity> activities) =>
         from activity in activities
-        where activity.View is { History.Dropped.IsEmpty: false } or { MovedFrom: not null }
+        where activity.View.History is not null
         from occurrence in ActivityOccurrences
             .DroppedDays(activity, now)
             .Concat(MovedDropIns.VacatedDays(activity, now))

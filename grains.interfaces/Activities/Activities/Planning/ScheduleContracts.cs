@@ -121,13 +121,19 @@ public sealed partial record DroppedDate(DateOnly Day, DateTimeOffset Starts, Da
 /// <param name="Moved">
 /// The other coming days that calendars have shown, and whose ids are no longer in use; null for none.
 /// </param>
+/// <param name="FormerStarts">The starts of a drop-in on the coming days from which it was moved; null for none.</param>
 [GenerateSerializer, Immutable, Alias("course-history")]
 public sealed partial record CourseHistory(
     ImmutableArray<HeldDay> Held,
     ImmutableArray<DroppedDate> Dropped,
     DateOnly? DroppedFirstDay = null,
-    ImmutableArray<MovedDay>? Moved = null
-);
+    ImmutableArray<MovedDay>? Moved = null,
+    ImmutableArray<DateTimeOffset>? FormerStarts = null
+)
+{
+    /// <summary>False if it only says from when a drop-in was moved.</summary>
+    public bool HasCourseDays() => this is not { Held: [], Dropped: [], DroppedFirstDay: null, Moved: null };
+}
 
 /// <summary>A time at which a course no longer meets, because one of its days has moved.</summary>
 /// <param name="DayInId">The date in the id of the occurrence that is no longer in use.</param>

@@ -139,7 +139,7 @@ internal sealed partial record Activity
     /// <summary>Nobody has come to the new date of a single day, and those who came in vain must hear of it.</summary>
     private ImmutableArray<ActivityEvent> TakeBackAttendanceOfMovedDay(Caller by, PlannedTime times, DateTimeOffset now)
     {
-        var isSingleDay = Schedule.MeetingDays.Length == 1 && CourseHistory is null;
+        var isSingleDay = Schedule.MeetingDays.Length == 1 && CourseHistory?.HasCourseDays() != true;
         if (!isSingleDay || times.Starts is not { } starts || starts <= now)
         {
             return [];

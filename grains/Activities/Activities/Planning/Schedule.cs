@@ -1,5 +1,6 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
+using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Activities;
@@ -122,34 +123,63 @@ internal sealed record Schedule(
             droppedFirstDay
         );
         var moved = MovedDays.AfterChange(this, meetings, history, at);
-        if (!moved.IsEmpty)
+        var formerStarts = FormerStartsAfterChange(times, meetings, at);
+        history = history with
         {
-            return history with { Moved = moved };
-        }
-
-        return history is { Held: [], Dropped: [], DroppedFirstDay: null } ? null : history;
+            Moved = moved.IsEmpty ? null : moved,
+            FormerStarts = formerStarts.IsEmpty ? null : formerStarts,
+        };
+        return history.HasCourseDays() || !formerStarts.IsEmpty ? history : null;
     }
 
     /// <summary>The start that people knew, if a change moves it. Null once it meets at that time again.</summary>
     public DateTimeOffset? OriginalStartAfterMove(PlannedTime times, ImmutableArray<ShownSession> programme)
     {
-        var before = MeetingDays.Select(it => it.Starts).ToArray();
-        var after = PlannedDays.MeetingDays(times, programme).Select(it => it.Starts).ToArray();
-        if (!IsActivityPublic || before.Length == 0 || after.Length == 0)
+        if (!IsActivityPublic || MeetingDays.IsEmpty)
         {
             return Facts.MovedFrom;
+        }
+
+        var meetings = PlannedDays.MeetingDays(times, programme);
+        if (MovesStart(times, meetings))
+        {
+            return times.Starts == Facts.MovedFrom ? null : Times.Starts;
+        }
+
+        var addedStarts = meetings.Select(it => it.Starts).Except(MeetingDays.Select(it => it.Starts));
+        return addedStarts.Any(it => it == Facts.MovedFrom) ? null : Facts.MovedFrom;
+    }
+
+    private bool MovesStart(PlannedTime times, ImmutableArray<ActivityDay> meetings)
+    {
+        var before = MeetingDays.Select(it => it.Starts).ToArray();
+        var after = meetings.Select(it => it.Starts).ToArray();
+        if (before.Length == 0 || after.Length == 0)
+        {
+            return false;
         }
 
         // A weekly course that moves a week back also meets on its former first day, but it ends earlier.
         var keepsFirstDay = after.Contains(before[0]) && after[^1] >= before[^1];
         var dropsFirstDay = after.Length < before.Length && before.Contains(after[0]);
-        if (times.Starts == Times.Starts || keepsFirstDay || dropsFirstDay)
+        return times.Starts != Times.Starts && !keepsFirstDay && !dropsFirstDay;
+    }
+
+    /// <summary>Each of them may stand on a poster, however often the drop-in has moved since.</summary>
+    private ImmutableArray<DateTimeOffset> FormerStartsAfterChange(
+        PlannedTime times,
+        ImmutableArray<ActivityDay> meetings,
+        DateTimeOffset at
+    )
+    {
+        var starts = History?.FormerStarts ?? [];
+        if (Facts.Profile.Access == OfferingAccess.WalkIn && MovesStart(times, meetings))
         {
-            var isBack = after.Except(before).Any(it => it == Facts.MovedFrom);
-            return isBack ? null : Facts.MovedFrom;
+            starts = starts.Add(MeetingDays[0].Starts);
         }
 
-        return times.Starts == Facts.MovedFrom ? null : Times.Starts;
+        var days = meetings.Select(it => it.Day).ToHashSet();
+        return starts.RemoveAll(it => Oslo.DayOf(it) < Oslo.DayOf(at) || days.Contains(Oslo.DayOf(it)));
     }
 
     /// <summary>The times and the programme after a change.</summary>
