@@ -519,7 +519,8 @@ internal static class ActivityApiRules
             Revokes both of a participant's [links](/docs/manual/privacy/access#private-links), and returns a new
             `privateLink`. A participant with an e-mail address gets the new link by e-mail. If the participant has no
             e-mail address, give them the new seat link yourself. On the site and at the desk, the button *Create a new
-            link* also replaces both links. Somebody who presses it with only the seat link gets a new seat link.
+            link* also replaces both links. Somebody who presses it with only the seat link gets a new seat link. The
+            participant's calendar address ends with the links, and the private page has the new one.
 
             Partner organisations, and API keys that may write registrations but not read them, are not meant to see a
             participant's stored details. Such a caller could try to get the participant's own link by giving an e-mail

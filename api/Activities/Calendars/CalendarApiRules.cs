@@ -12,6 +12,10 @@ internal static class CalendarApiRules
             `/calendars/activities/{id}.ics` shows the activity under its real title. `/calendars/appointments/{id}.ics` is
             for a participant's own calendar, which others may see: it has only the title "Avtale" (appointment), the time
             and the place. `?lang=nn` or `en` selects the language of the text that the server generates.
+
+            The address on a participant's private page has `?participant=`, and cancels her dates when she gives up her
+            place. It ends when her private link is replaced. An ended or unknown code gives the dates as `TENTATIVE`,
+            with a note about the new address, and says nothing about her place.
             """
         );
 

@@ -142,11 +142,6 @@ internal sealed class CalendarEndpoints : IEndpoints
         }
 
         var seat = await grains.Activity(id).ReadCalendarSeat(code, cancellation);
-        if (!seat.Succeeded)
-        {
-            return seat.Refusal.ToProblem();
-        }
-
         return BuildCalendarFile(
             language with
             {
@@ -154,9 +149,14 @@ internal sealed class CalendarEndpoints : IEndpoints
             },
             name,
             "avtale",
-            [.. activity.Value.Select(it => ParticipantCalendar.CancelIfWithoutSeat(it, seat.Value))],
+            [.. activity.Value.Select(it => ParticipantCalendar.ApplySeat(it, seat))],
             clock,
-            (view, _) => DiscreetEntry(view) with { Sequence = ParticipantCalendar.SequenceOf(view, seat.Value) }
+            (view, _) =>
+                DiscreetEntry(view) with
+                {
+                    Sequence = ParticipantCalendar.SequenceOf(view, seat),
+                    Description = ParticipantCalendar.DescriptionFor(seat, language.Words),
+                }
         );
 
         CalendarEntry DiscreetEntry(ActivityView view) =>

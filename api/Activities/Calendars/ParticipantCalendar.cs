@@ -4,6 +4,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
+using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Api.Calendars;
 
@@ -15,7 +16,7 @@ internal sealed record ParticipantCalendar(string? Code, Problem? Problem)
         IEndpointParameterMetadataProvider
 {
     private const string Parameter = "participant";
-    private const int StepsPerRevision = (int)CalendarSeat.Left + 1;
+    private const int StepsPerRevision = (int)CalendarSeat.Unknown + 1;
 
     public static ValueTask<ParticipantCalendar?> BindAsync(HttpContext http)
     {
@@ -30,14 +31,32 @@ internal sealed record ParticipantCalendar(string? Code, Problem? Problem)
         );
 
     /// <summary>Past days are cancelled too, or the calendar would tell to which of them she came.</summary>
-    public static Occurrence CancelIfWithoutSeat(Occurrence occurrence, CalendarSeat seat) =>
-        seat != CalendarSeat.Seated
-            ? occurrence with
+    /// <remarks>
+    /// <para>An address that has ended keeps the public dates, as tentative.</para>
+    /// <para>Rejected alternative: An error or no dates. After an error, her calendar would go on showing a date that
+    /// has moved. Without dates, her appointment would vanish when staff correct her telephone number.</para>
+    /// </remarks>
+    public static Occurrence ApplySeat(Occurrence occurrence, CalendarSeat seat) =>
+        seat switch
+        {
+            CalendarSeat.Waiting or CalendarSeat.Left => occurrence with
             {
                 State = OccurrenceState.Cancelled,
                 Cause = OccurrenceCause.CalledOff,
-            }
-            : occurrence;
+            },
+            CalendarSeat.Unknown when !occurrence.IsCancelled => occurrence with { State = OccurrenceState.RingFirst },
+            _ => occurrence,
+        };
+
+    /// <summary>What the entries of an address that has ended say; null for one that works.</summary>
+    public static string? DescriptionFor(CalendarSeat seat, SiteWords words) =>
+        seat == CalendarSeat.Unknown
+            ? words[
+                "Denne kalenderadressen er stengt, og viser ikke om du har plass. Slett kalenderen, og hent den nye adressen på siden din.",
+                "Denne kalenderadressa er stengd, og viser ikkje om du har plass. Slett kalenderen, og hent den nye adressa på sida di.",
+                "This calendar address has been deactivated, and does not show whether you have a place. Delete the calendar, and get the new address from your page."
+            ]
+            : null;
 
     /// <summary>
     /// Rises when she gets a place and when she gives it up, although the activity stays the same. Her entries have the

@@ -407,7 +407,8 @@ internal sealed record PrivateLinkShown(RegistrationId Registration) : ActivityE
 /// A participant's private link was replaced, on request or with a new address. The links themselves are outside of the
 /// event log.
 /// </summary>
-internal sealed record PrivateLinkReplaced(RegistrationId Registration) : ActivityEvent;
+/// <param name="At">Null in events of releases whose participants had no calendar address of their own.</param>
+internal sealed record PrivateLinkReplaced(RegistrationId Registration, DateTimeOffset? At = null) : ActivityEvent;
 
 /// <summary>The new state of one registration.</summary>
 /// <param name="Registration">The registration's id.</param>

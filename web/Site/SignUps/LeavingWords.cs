@@ -27,10 +27,10 @@ internal static class LeavingWords
             $"Vi sender en ny lenke til {address}.",
             $"Vi sender ei ny lenke til {address}.",
             $"We will send a new link to {address}."];
-        public string CalendarKeepsWorking => words[
-            "Kalenderadressen din virker som før, og viser om du har plass.",
-            "Kalenderadressa di verkar som før, og viser om du har plass.",
-            "Your calendar address keeps working, and shows whether you have a place."];
+        public string CalendarAddressEnds => words[
+            "Abonnerer du på avtalen i kalenderen, må du slette abonnementet og legge det inn på nytt.",
+            "Abonnerer du på avtala i kalenderen, må du slette abonnementet og leggje det inn på nytt.",
+            "If your calendar subscribes to this appointment, you will need to delete the subscription and add it again."];
         public string NewLinkGoesByMail => words[
             "Vi sender en ny lenke til e-postadressen i påmeldingen.",
             "Vi sender ei ny lenke til e-postadressa i påmeldinga.",

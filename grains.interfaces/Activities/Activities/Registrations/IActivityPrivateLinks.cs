@@ -37,14 +37,14 @@ public interface IActivityPrivateLinks : IGrainWithStringKey
 
     /// <summary>
     /// Returns the code in the address of the caller's own calendar; null without a registration. It opens nothing else,
-    /// and stays when the private links are replaced, so that her calendar goes on following changes.
+    /// and ends when the private links are replaced.
     /// </summary>
     [Alias("find-calendar-code")]
     Task<string?> FindCalendarCode(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns what the calendar with this code has to know, also after the participant was erased.</summary>
     [Alias("read-calendar-seat")]
-    Task<Outcome<CalendarSeat>> ReadCalendarSeat(string code, CancellationToken cancellation);
+    Task<CalendarSeat> ReadCalendarSeat(string code, CancellationToken cancellation);
 }
 
 /// <summary>All that a participant's calendar address tells about her, in the order in which it usually changes.</summary>
@@ -58,4 +58,7 @@ public enum CalendarSeat
 
     /// <summary>Her registration has ended.</summary>
     Left,
+
+    /// <summary>The address has ended with her links, or was never given out.</summary>
+    Unknown,
 }

@@ -52,7 +52,7 @@ internal static class ContactRemovals
         var tasks = notifiedIds.Select(it =>
             RemovalRows.StaffTaskStatement(it, RestoreTaskTypes.Contacts, context.Stream, removal.AffectedIdsOrDates)
         );
-        Decision<ActivityEvent> replaced = new PrivateLinkReplaced(seat.Id);
+        Decision<ActivityEvent> replaced = new PrivateLinkReplaced(seat.Id, context.Now);
         return replaced with { ExtraStatements = [statement with { IsErasure = true }, .. tasks] };
     }
 

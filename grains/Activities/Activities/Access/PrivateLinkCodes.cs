@@ -1,3 +1,4 @@
+using NetworkBackend.Activities.Seating;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Activities.Access;
@@ -57,8 +58,15 @@ internal sealed class PrivateLinkCodes(Func<string, string> digest)
     public string CodeCreatedByCommand(RegistrationId id, PrivateLinkKind kind, Command command) =>
         DeriveCode(id, kind, SaltOf(command));
 
-    /// <summary>The code in a participant's calendar address. Calendar services get it, so it is no private link.</summary>
-    public string CalendarCode(RegistrationId id) => digest($"calendar\n{id.Value}")[..32];
+    /// <summary>
+    /// The code in a participant's calendar address. Calendar services get it, so it is no private link, but it ends
+    /// with those. It has no salt, because her calendar must show her cancellation also after the salts are erased.
+    /// </summary>
+    public string CalendarCode(Registration registration)
+    {
+        var replaced = registration.LinksReplacedAt?.UtcTicks;
+        return digest(FormattableString.Invariant($"calendar\n{registration.Id.Value}\n{replaced}"))[..32];
+    }
 
     /// <summary>The links of a new registration.</summary>
     public StoredLinks CreateFirstLinks(RegistrationId id, PrivateLinkKind sentByMail) =>

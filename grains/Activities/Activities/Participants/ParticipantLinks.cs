@@ -76,7 +76,7 @@ internal sealed class ParticipantLinks(
         var replaced = await RecordAnonymously(
             command,
             isOwn,
-            _ => new PrivateLinkReplaced(id),
+            _ => new PrivateLinkReplaced(id, activity.Now),
             statements,
             cancellation
         );
@@ -165,7 +165,7 @@ internal sealed class ParticipantLinks(
             var replaced = await RecordAnonymously(
                 command,
                 isOwn,
-                it => Resize(it).Then(_ => new PrivateLinkReplaced(id)),
+                it => Resize(it).Then(_ => new PrivateLinkReplaced(id, activity.Now)),
                 statements,
                 cancellation
             );

@@ -23,24 +23,22 @@ internal sealed partial class ActivityGrain : IActivityPrivateLinks
 
     public async Task<string?> FindCalendarCode(Caller by, CancellationToken cancellation)
     {
+        // The state is read first, so that a link that is replaced meanwhile does not get the next code.
+        var seats = (await LoadCurrent(cancellation))?.State.Seats;
         var own = await registrants.FindOwnRegistrations(Id, by, cancellation);
-        return own is [var first, ..] ? registrants.LinkCodes.CalendarCode(first) : null;
+        var registration = own is [var first, ..] ? seats?.FindRegistration(first) : null;
+        return registration is null ? null : registrants.LinkCodes.CalendarCode(registration);
     }
 
-    public async Task<Outcome<CalendarSeat>> ReadCalendarSeat(string code, CancellationToken cancellation)
+    public async Task<CalendarSeat> ReadCalendarSeat(string code, CancellationToken cancellation)
     {
         var seats = (await LoadCurrent(cancellation))?.State.Seats;
-        var own = seats?.All.Values.FirstOrDefault(it => registrants.LinkCodes.CalendarCode(it.Id) == code);
-        if (own is null)
+        return seats?.All.Values.FirstOrDefault(it => registrants.LinkCodes.CalendarCode(it) == code) switch
         {
-            return ActivityRefusals.NotFound;
-        }
-
-        if (own.IsShownAsSeated)
-        {
-            return CalendarSeat.Seated;
-        }
-
-        return own.State == RegistrationState.Cancelled ? CalendarSeat.Left : CalendarSeat.Waiting;
+            null => CalendarSeat.Unknown,
+            { IsShownAsSeated: true } => CalendarSeat.Seated,
+            { State: RegistrationState.Cancelled } => CalendarSeat.Left,
+            _ => CalendarSeat.Waiting,
+        };
     }
 }

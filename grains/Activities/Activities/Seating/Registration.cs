@@ -34,6 +34,9 @@ internal sealed record Registration(
     /// <summary>When it was cancelled; null if it was not, or before release 0.4.0.</summary>
     public DateTimeOffset? Left { get; init; }
 
+    /// <summary>When its private links were last replaced; null if they never were.</summary>
+    public DateTimeOffset? LinksReplacedAt { get; init; }
+
     /// <summary>
     /// The registration that the same person has already; null for everybody else. A repeated one takes no seats.
     /// </summary>

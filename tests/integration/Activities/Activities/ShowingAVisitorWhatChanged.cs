@@ -102,7 +102,32 @@ public class ShowingAVisitorWhatChanged(RunningGateway gateway)
         Assert.Contains("STATUS:CONFIRMED", await Read(CalendarOf(nils)), StringComparison.Ordinal);
         Assert.Contains("STATUS:CONFIRMED", await Read(shared), StringComparison.Ordinal);
         Assert.Null(await gateway.ReadPageBehind($"/pamelding/{path.Split('/')[^1]}/{code}"));
-        await gateway.Public.Get($"{shared}?participant={nils.Path.Split('/')[^1]}").IsStatus(404);
+        var withPrivateCode = await Read($"{shared}?participant={nils.Path.Split('/')[^1]}");
+        Assert.Contains("STATUS:TENTATIVE", withPrivateCode, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_replaced_link_ends_her_calendar_address_and_her_page_has_the_new_one()
+    {
+        var (_, _, path) = await RegisteringByName.Open(gateway, 5);
+        using var liv = await gateway.SignUp(path, "Liv", "912 34 567");
+        var first = CalendarOf(liv);
+        var seated = await Read(first);
+        await liv.Press("Lag ny lenke");
+        var second = CalendarOf(liv);
+        await liv.Press("Lag ny lenke");
+        var current = CalendarOf(liv);
+        var ended = await Read(first);
+        Assert.Contains("STATUS:CONFIRMED", await Read(current), StringComparison.Ordinal);
+
+        await liv.Press("Meld meg av");
+
+        Assert.Contains("STATUS:TENTATIVE", ended, StringComparison.Ordinal);
+        Assert.Contains("hent den nye adressen", ended, StringComparison.Ordinal);
+        Assert.True(SequenceIn(ended) > SequenceIn(seated));
+        Assert.Equal(ended, await Read(first));
+        Assert.Contains("STATUS:TENTATIVE", await Read(second), StringComparison.Ordinal);
+        Assert.Contains("STATUS:CANCELLED", await Read(current), StringComparison.Ordinal);
     }
 
     [Theory, InlineData("liv HANSEN", true), InlineData("Ola Hansen", false)]
@@ -122,7 +147,7 @@ public class ShowingAVisitorWhatChanged(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_moved_drop_in_leaves_a_line_on_its_old_day()
+    public async Task a_moved_drop_in_leaves_a_line_on_each_of_its_old_days()
     {
         var owner = await gateway.CreateCentre();
         var dropIn = new
@@ -137,14 +162,32 @@ public class ShowingAVisitorWhatChanged(RunningGateway gateway)
             publish = true,
         };
         var id = (await gateway.Operator.Post("/v1/activities", dropIn).IsStatus(201)).Text("id");
-        var moved = new { starts = "2099-01-14T18:00", ends = "2099-01-14T20:00" };
-        await gateway.Operator.Patch($"/v1/activities/{id}", moved, IfMatch.Any).IsStatus(200);
 
-        using var oldWeek = await gateway.Visit($"/tilbud?senter={owner}&uke=2099-01-05");
-        using var newWeek = await gateway.Visit($"/tilbud?senter={owner}&uke=2099-01-12");
+        await MoveTo("2099-01-14");
+        Assert.Equal(["Flyttet til 14. januar"], await ReadLabelsInWeek("2099-01-05"));
+        Assert.Equal(["Bare kom"], await ReadLabelsInWeek("2099-01-12"));
 
-        Assert.Equal("Flyttet til 14. januar", oldWeek.Page.QuerySelector(".days .off b")!.TextContent);
-        Assert.Equal("Bare kom", Assert.Single(newWeek.Page.QuerySelectorAll(".days li b")).TextContent);
+        await MoveTo("2099-01-15");
+        await MoveTo("2099-01-21");
+        await gateway.Operator.Patch($"/v1/activities/{id}", new { title = "Vafler" }, IfMatch.Any).IsStatus(200);
+        Assert.Equal(["Flyttet til 21. januar"], await ReadLabelsInWeek("2099-01-05"));
+        Assert.Equal(["Flyttet til 21. januar", "Flyttet til 21. januar"], await ReadLabelsInWeek("2099-01-12"));
+
+        await MoveTo("2099-01-07");
+        Assert.Equal(["Bare kom"], await ReadLabelsInWeek("2099-01-05"));
+        Assert.Equal(["Flyttet til 7. januar"], await ReadLabelsInWeek("2099-01-19"));
+
+        async Task MoveTo(string day)
+        {
+            var times = new { starts = $"{day}T18:00", ends = $"{day}T20:00" };
+            await gateway.Operator.Patch($"/v1/activities/{id}", times, IfMatch.Any).IsStatus(200);
+        }
+
+        async Task<IEnumerable<string>> ReadLabelsInWeek(string monday)
+        {
+            using var week = await gateway.Visit($"/tilbud?senter={owner}&uke={monday}");
+            return [.. week.Page.QuerySelectorAll(".days li b").Select(it => it.TextContent)];
+        }
     }
 
     private static string CalendarOf(Visitor participant) =>
