@@ -55,12 +55,13 @@ internal static partial class SentenceSplitter
         var wordStart = 0;
         var space = " ";
         var masked = FootnoteSyntax.Replace(text, note => new(FootnoteMask, FootnoteSyntax.Format(note).Length));
-        foreach (var gap in WhiteSpaceGapPattern().Matches(masked).AsEnumerable())
+        foreach (var gap in WhiteSpaceGapPattern().EnumerateMatches(masked))
         {
+            var whiteSpace = masked.AsSpan(gap.Index, gap.Length);
             var word = masked.AsSpan(wordStart..gap.Index);
             wordStart = gap.Index + gap.Length;
             var rest = text.AsSpan(wordStart..);
-            var isNewLine = gap.ValueSpan.Contains('\n');
+            var isNewLine = whiteSpace.Contains('\n');
             var endsBlock = isNewLine && (endsWithLine || EndsBlock(text, gap));
             if (!endsBlock && !(BeginsSentence(rest) && EndsSentence(word)))
             {
@@ -69,10 +70,10 @@ internal static partial class SentenceSplitter
 
             segments.Add(new(start, text[start..gap.Index], space));
             start = wordStart;
-            space = gap.Value;
+            space = whiteSpace.ToString();
             if (isNewLine)
             {
-                segments.Add(new(gap.Index, gap.Value));
+                segments.Add(new(gap.Index, space));
                 space = " ";
             }
         }
@@ -85,12 +86,12 @@ internal static partial class SentenceSplitter
         [.. Split(text).Where(it => !it.IsLineBreak).Select(it => it.Text)];
 
     /// <summary>A single line break within a paragraph is only a space in Markdown.</summary>
-    private static bool EndsBlock(string text, Match gap)
+    private static bool EndsBlock(string text, ValueMatch gap)
     {
         var before = text.AsSpan(..gap.Index);
         var line = before[(before.LastIndexOf('\n') + 1)..];
         var rest = text.AsSpan((gap.Index + gap.Length)..);
-        return gap.ValueSpan.Count('\n') > 1
+        return text.AsSpan(gap.Index, gap.Length).Count('\n') > 1
             || line is [] or ['#', ..]
             || rest.IsEmpty
             || BlockStartPattern().IsMatch(rest);

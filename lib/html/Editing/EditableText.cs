@@ -48,7 +48,13 @@ public sealed partial class EditableText
     internal static EditableText Of(string written, bool allowsFootnotes) => new(written, allowsFootnotes);
 
     /// <summary>Renders any Markdown by the rules of this text.</summary>
-    internal string Render(string markdown) => FootnoteHtml.RenderMarkdown(markdown, AllowsFootnotes);
+    internal string Render(string markdown) =>
+        RenderedHtmlCache.GetOrCreate(
+            AllowsFootnotes ? "with footnotes" : "without footnotes",
+            markdown,
+            () => FootnoteHtml.RenderMarkdown(markdown, AllowsFootnotes),
+            it => it.Length
+        );
 
     /// <summary>The index of the part that has this offset, or else of the last part before it.</summary>
     internal int IndexOfPartAt(int offset) => Math.Max(0, _parts.Count(it => it.Place.Start.Value <= offset) - 1);
@@ -171,14 +177,25 @@ public sealed partial class EditableText
     }
 
     private static bool RendersSameAsParts(string html, IEnumerable<string> parts) =>
-        WhiteSpacePattern().Replace(html, "") == WhiteSpacePattern().Replace(string.Concat(parts), "");
+        WithoutWhiteSpace(html) == WithoutWhiteSpace(string.Concat(parts));
+
+    private static string WithoutWhiteSpace(string html)
+    {
+        StringBuilder visible = new(html.Length);
+        foreach (var character in html)
+        {
+            if (!char.IsWhiteSpace(character))
+            {
+                visible.Append(character);
+            }
+        }
+
+        return visible.ToString();
+    }
 
     /// <summary>Lines up to the next empty one, without the line feed at their end.</summary>
     [GeneratedRegex(@"^[^\S\n]*\S.*(?:\n[^\S\n]*\S.*)*", RegexOptions.Multiline)]
     private static partial Regex ParagraphPattern();
-
-    [GeneratedRegex(@"\s+")]
-    private static partial Regex WhiteSpacePattern();
 
     [GeneratedRegex("^<h(?<level>[1-6])[ >]")]
     private static partial Regex HeadingPattern();

@@ -1,4 +1,5 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Html;
 using NetworkBackend.Html.Editing;
 using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Shared.Texts.Merging;
@@ -87,7 +88,13 @@ public sealed record DiscussedSection(SectionSummary Section, string Text)
 {
     public bool IsErased => Section.Bytes > 0 && Text.Length == 0;
 
-    internal EditableText Paragraphs => field ??= EditableText.Of(Text, Section.AllowsFootnotes);
+    internal EditableText Paragraphs =>
+        field ??= RenderedHtmlCache.GetOrCreate(
+            $"paragraphs {Section.AllowsFootnotes}",
+            Text,
+            () => EditableText.Of(Text, Section.AllowsFootnotes),
+            it => Text.Length + it.Html.Sum(html => html.Length)
+        );
 
     /// <summary>The end and the first words of each block, after which a paragraph can be placed.</summary>
     internal List<(int End, string Opening)> Places =>
