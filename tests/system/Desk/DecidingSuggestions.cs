@@ -63,7 +63,7 @@ public abstract partial class DecidingSuggestions(RunningGateway server, int wid
         await lead.Examine();
 
         var expected = paragraphs.Select(WithAcceptedChanges).ToArray();
-        var shown = await lead.Page.Locator(".letter > .text").AllInnerTextsAsync();
+        var shown = await lead.Page.Locator(".paragraph > .text").AllInnerTextsAsync();
         Assert.Equal(expected, shown.Select(it => it.Trim()));
         Assert.Matches(
             @"(?s)bak teksten nå: Fyret og Varden\..*Naustet: Uenig.*Loven bør trekkes.*Kommer ikke med \(61\)",
@@ -138,7 +138,7 @@ public abstract partial class DecidingSuggestions(RunningGateway server, int wid
 
             await lead.Tap(card.GetByRole(AriaRole.Button, new() { Name = isRejected ? "Avvis forslaget" : "Godta" }));
             await card.WaitForAsync(new() { State = WaitForSelectorState.Detached });
-            await Assertions.Expect(lead.Page.Locator(".done:target")).ToBeInViewportAsync();
+            await Assertions.Expect(lead.Page.Locator("#videre")).ToBeInViewportAsync();
         }
     }
 

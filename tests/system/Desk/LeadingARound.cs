@@ -58,7 +58,7 @@ public abstract class LeadingARound(RunningGateway server, int width) : IClassFi
         await parties[0].Examine();
         await lead.Shows("7 av 7 har signert");
         var letter = await lead
-            .Page.Locator(".letter > .text > :not(.tools)")
+            .Page.Locator(".paragraph > .text > :not(.tools)")
             .EvaluateAllAsync<string>("all => all.map(it => it.outerHTML).join('')");
         Assert.StartsWith(WriteLetter(authors, end: ""), letter.ReplaceLineEndings(""), StringComparison.Ordinal);
         Assert.All(authors, it => Assert.Contains($"Spør {it}.", letter, StringComparison.Ordinal));

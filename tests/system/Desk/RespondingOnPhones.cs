@@ -108,7 +108,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
     private static async Task Suggest(Phone party, Phone lead)
     {
         await party.OpenTask();
-        var paragraph = party.Page.Locator(".letter > .text", new() { HasText = "Det haster veldig" });
+        var paragraph = party.Page.Locator(".paragraph > .text", new() { HasText = "Det haster veldig" });
         var tapsBefore = party.Taps;
         await party.Tap(paragraph.Locator("summary"));
         await party.Tap(paragraph.GetByText("Foreslå endring"));
@@ -253,10 +253,12 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
 
         public async Task ShowsNo(string text) => Assert.DoesNotContain(text, await Text(), StringComparison.Ordinal);
 
-        public Task Tap(ILocator target)
+        /// <summary>Waits for the next page, or for the result of an answer that is shown in place.</summary>
+        public async Task Tap(ILocator target)
         {
             Taps++;
-            return SiteInABrowser.Follow(target);
+            await SiteInABrowser.Follow(target);
+            await Page.Locator(".sending").WaitForAsync(new() { State = WaitForSelectorState.Detached });
         }
 
         public Task Fill(string field, string value)

@@ -7,13 +7,13 @@ namespace NetworkBackend.Tests.Site;
 public class LoadingTheDesksScript
 {
     [Fact]
-    public void the_desk_script_is_at_most_16_kb_gzipped()
+    public void the_desk_script_is_at_most_18_kb_gzipped()
     {
         using MemoryStream compressed = new();
         using GZipStream gzip = new(compressed, CompressionLevel.Optimal);
         gzip.Write(SiteFiles.Find("/site/desk.js")!.Value.Content);
         gzip.Flush();
 
-        Assert.InRange(compressed.Length, 1, 16_000);
+        Assert.InRange(compressed.Length, 1, 18_000);
     }
 }

@@ -31,19 +31,32 @@ function sayFailure(error) {
 }
 
 /**
- * Adds behaviour to elements. If that fails for one, the page says so, and the others still get theirs.
+ * Adds behaviour to elements, also to those that are added later. If that fails for one, the page says so, and the others still get theirs.
  * @template {Element} [T=HTMLElement]
  * @param {string} selector
  * @param {(element: T) => void} start It hides the plain inputs last, so that a failure leaves them usable.
  */
 function enhance(selector, start) {
-  for (const element of document.querySelectorAll(selector)) {
-    try {
-      start(/** @type {T} */ (element));
-    } catch (error) {
-      sayFailure(error);
+  const startWithin = (/** @type {Element} */ part) => {
+    const inner = [...part.querySelectorAll(selector)];
+    for (const element of part.matches(selector) ? [part, ...inner] : inner) {
+      try {
+        start(/** @type {T} */ (element));
+      } catch (error) {
+        sayFailure(error);
+      }
     }
-  }
+  };
+  startWithin(document.documentElement);
+  document.addEventListener('added', ({ target }) => target instanceof Element && startWithin(target));
+}
+
+/**
+ * Gives a new part of the page the behaviour that it would have after a load.
+ * @param {Node} part
+ */
+function enhanceAdded(part) {
+  part.dispatchEvent(new Event('added', { bubbles: true }));
 }
 
 /**

@@ -44,13 +44,14 @@ function remember(name, text) {
  * Sends a text to the server, and forgets it here when it has arrived.
  * @param {string} name
  * @param {Waiting} text
+ * @param {AbortSignal} [signal]
  * @returns {Promise<string | number | undefined>} `ulagret` if it is kept now, and not finished; the status if the server refused it, for example after the
  *   session ended; undefined without a connection.
  */
-async function deliver(name, text) {
+async function deliver(name, text, signal) {
   // Browsers send more only while the page is open.
   const isSmall = text.body.length < 6e4;
-  const answer = await fetch(text.to, { method: 'POST', body: new URLSearchParams(text.body), keepalive: isSmall }).catch(() => null);
+  const answer = await fetch(text.to, { method: 'POST', body: new URLSearchParams(text.body), keepalive: isSmall, signal }).catch(() => null);
   if (!answer) return undefined;
   if (!answer.ok) return answer.status;
   // The next page may have been made before the text arrived. It notices that only if the text is still here.
@@ -101,8 +102,10 @@ async function deliverAll() {
 
 /**
  * A form whose input is kept. `isCutOff` says whether its input did not arrive last time; `hold` says that it was not submitted.
+ * `flush` sends its input at once, so that the next page has it; `isUnsent` says whether there is input that no `flush` has delivered.
  * @typedef {{ form: HTMLFormElement, store: () => void, send: () => void, renew: () => void, isCutOff: () => boolean,
- *   hold: () => void, submit: (button: HTMLElement | null) => void }} Kept
+ *   hold: () => void, submit: (button: HTMLElement | null) => void, flush: (signal: AbortSignal) => Promise<void>,
+ *   isUnsent: () => boolean, hasInput: () => boolean }} Kept
  */
 
 /** @type {Kept[]} */
@@ -125,6 +128,8 @@ function keepTyped(form) {
   let isTyped = false;
   let isCutOff = false;
   let isHeld = false;
+  let inputs = 0;
+  let flushedInputs = 0;
   // A browser without a network says that it is offline, although it can reach a server on its own machine.
   let isServerReached = false;
 
@@ -141,8 +146,9 @@ function keepTyped(form) {
     remember(name, text);
     return [name, text];
   };
-  const send = async () => {
-    const answer = await deliver(...store());
+  /** @param {AbortSignal} [signal] */
+  const send = async (signal) => {
+    const answer = await deliver(...store(), signal);
     const arrived = typeof answer === 'string';
     isCutOff = answer === undefined;
     state.classList.toggle('saved', arrived && !isHeld);
@@ -150,8 +156,10 @@ function keepTyped(form) {
     else if (answer === insufficientStorage) state.textContent = serverIsFull;
     else state.textContent = arrived ? onTheServer : isCutOff ? offline : inTheBrowser;
     if (!arrived && !isTyped) timer = setTimeout(send, 10_000);
+    return arrived;
   };
   form.addEventListener('input', () => {
+    inputs += 1;
     isTyped = true;
     isHeld = false;
     clearTimeout(timer);
@@ -161,6 +169,12 @@ function keepTyped(form) {
     form,
     store: () => isTyped && store(),
     send: () => isTyped && send(),
+    flush: async (signal) => {
+      const sentInputs = inputs;
+      if (sentInputs > flushedInputs && (await send(signal))) flushedInputs = sentInputs;
+    },
+    isUnsent: () => inputs > flushedInputs,
+    hasInput: () => inputs > 0,
     renew: () => (number.value = newNumber()),
     isCutOff: () => !isServerReached && (isCutOff || !navigator.onLine),
     hold: () => {

@@ -77,7 +77,7 @@ public sealed class AnsweringOneParty(RunningGateway gateway)
         draft.West.Shows("En samtale om den felles teksten er avsluttet");
         await draft.Lead.Press("Svar", ("kommentar", "Årsrapporten."));
         Assert.Contains(Discussion, await draft.ReadTaskTypesOf(draft.West));
-        Assert.NotNull(draft.Lead.Page.QuerySelector(".letter > #samtale-1"));
+        Assert.NotNull(draft.Lead.Page.QuerySelector(".paragraph > #samtale-1"));
     }
 
     [Fact]

@@ -78,7 +78,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal(["avsnitt-1-1", "avsnitt-1-3"], ParagraphsWithSuggestions(_lead));
         using var reader = await Visitor.SignInAt(gateway, _partyId, "reader");
         await reader.Open(_party.Path);
-        Assert.Equal(2, reader.Page.QuerySelectorAll(".letter > .change:not(:has(form))").Length);
+        Assert.Equal(2, reader.Page.QuerySelectorAll(".paragraph > .change:not(:has(form))").Length);
         Assert.DoesNotMatch("Svaret vårt|Flytt eller slett", _lead.Text);
 
         await _lead.Press(_lead.Page.QuerySelectorAll<IHtmlButtonElement>("[value=avvis]").Last(), []);
@@ -346,7 +346,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     private static IEnumerable<string?> ParagraphsWithSuggestions(Visitor visitor) =>
-        visitor.Page.QuerySelectorAll(".letter > .change").Select(it => it.PreviousElementSibling!.Id);
+        visitor.Page.QuerySelectorAll(".paragraph > .change").Select(it => it.PreviousElementSibling!.Id);
 
     private async Task<string> CreateCentre(string name)
     {

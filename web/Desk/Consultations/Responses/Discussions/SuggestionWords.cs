@@ -8,6 +8,11 @@ internal static class SuggestionWords
 {
     extension(DeskWords words)
     {
+        public string SendingAnswer => words["Sender …", "Sender …", "Sending …"];
+        public string AnswerIsUnconfirmed => words[
+            "Vi fikk ikke svar fra serveren, og vet ikke om dette ble lagret. Trykk en gang til. Det blir ikke gjort to ganger.",
+            "Vi fekk ikkje svar frå serveren, og veit ikkje om dette vart lagra. Trykk ein gong til. Det blir ikkje gjort to gonger.",
+            "The server did not respond, so this may not have been saved. Try again: it will not be done twice."];
         public string CurrentPassage => words["Nå står det", "No står det", "Current text"];
         public string ResultingText => words["Slik blir teksten", "Slik blir teksten", "How the text will read"];
         public string ChangedSinceSuggestion(string name) => words[
