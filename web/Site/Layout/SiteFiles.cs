@@ -51,10 +51,16 @@ public static partial class SiteFiles
         files.TryGetValue(path, out var file) ? file : null;
 
     /// <summary>
-    /// Reads an embedded file. The desk's script is joined from its source files, without comments and indentation.
+    /// Reads an embedded file. The desk's files lose their comments and indentation, and its script is joined from its
+    /// source files.
     /// </summary>
     private static byte[] ReadEmbeddedFile(string name)
     {
+        if (name == "desk.css")
+        {
+            return WithoutCommentsAndIndentation(ConcatenateResources([$"site/{name}"]));
+        }
+
         if (name != "desk.js")
         {
             return ConcatenateResources([$"site/{name}"]);
@@ -64,8 +70,13 @@ public static partial class SiteFiles
             .Assembly.GetManifestResourceNames()
             .Where(it => it.StartsWith("site/desk/", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal);
-        var script = Encoding.UTF8.GetString(ConcatenateResources(parts));
-        return Encoding.UTF8.GetBytes(CommentsAndIndentation().Replace(script, ""));
+        return WithoutCommentsAndIndentation(ConcatenateResources(parts));
+    }
+
+    private static byte[] WithoutCommentsAndIndentation(byte[] file)
+    {
+        var text = Encoding.UTF8.GetString(file);
+        return Encoding.UTF8.GetBytes(CommentsAndIndentation().Replace(text, ""));
     }
 
     private static byte[] ConcatenateResources(IEnumerable<string> parts)
