@@ -11,9 +11,9 @@ bash export-centre.sh --centre ID --to FOLDER [--url http://127.0.0.1:8080] [--k
   --url       the URL of the server
   --key-file  a file with the key of an operator, or of a leader of the centre
 
-Lists are JSON: profile, opening hours, colleagues, news, activities, offerings, sources, consultations, webhooks and the history.
-The folders news, activities, consultations and pages have each whole text, and pictures and files what belongs to them. Names of
-participants are not included: they belong to the participants. It names what is missing, and then ends with 1.
+Lists are JSON: profile, opening hours, colleagues, news, activities, offerings, visits, sources, consultations, webhooks and the
+history. The folders news, activities, consultations and pages have each whole text, and pictures and files what belongs to them.
+Names of participants are not included: they belong to the participants. It names what is missing, and then ends with 1.
 TEXT
 }
 
@@ -90,6 +90,11 @@ fetch sources "/v1/centres/$centre/sources"
 fetch consultations "/v1/consultations?centre=$centre&limit=100"
 fetch webhooks "/v1/webhooks?organisation=$centre"
 fetch history "/v1/audit?organisation=$centre&limit=100"
+
+# Visits are read by year. They can be counted for the year in which they are typed, and for the year before.
+for year in $(values at '' "$to"/history*.json | awk -F - '{ print $1 - 1; print $1 }' | sort -u); do
+  fetch "visits-$year" "/v1/centres/$centre/visits?year=$year"
+done
 
 # Lists have the beginning of each text only.
 for id in $(values id upd- "$to"/news*.json); do one "news/$id.json" "/v1/updates/$id"; done

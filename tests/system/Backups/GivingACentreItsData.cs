@@ -39,6 +39,10 @@ public class GivingACentreItsData
             }
         );
 
+        var lastYear = TestClock.Now.Year - 1;
+        var counts = new[] { new { period = $"{lastYear}-02", visits = 412 } };
+        await server.Operator.PostAsJsonAsync("/v1/centres/kbt/visits", new { counts });
+
         var folder = Path.Combine(Databases.CreateFolder(), "kbt");
         string[] given = ["--url", $"{server.Address}", "--key-file", server.KeyFile];
         var (code, said) = await Installation.WaitForExit(
@@ -63,6 +67,9 @@ public class GivingACentreItsData
             string.Concat(Directory.GetFiles(folder, "history*.json").Select(File.ReadAllText)),
             StringComparison.Ordinal
         );
+
+        var visits = await File.ReadAllTextAsync(Path.Combine(folder, $"visits-{lastYear}.json"));
+        Assert.Contains("\"visits\":412", visits, StringComparison.Ordinal);
 
         var (unknown, why) = await Installation.WaitForExit(
             Server.StartScript("export-centre.sh", ["--centre", "nobody", "--to", $"{folder}-2", .. given])
