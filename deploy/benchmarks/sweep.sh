@@ -61,7 +61,8 @@ print_idle_use() {
 # The heap has the limit that .NET derives from the service's MemoryMax=1G. Another build fills, since a newer one
 # can open its data.
 measure_sweep() {
-  local swept=() swept_pids=()
+  local swept=() swept_pids=() results
+  results=$(scaled "$root/artifacts" "$work")
   local -x NETWORK_EMPTY=true DOTNET_GCHeapHardLimit=0x30000000 DOTNET_EnableDiagnostics=0
   program=${against:-$program} fill_swept
   if [ -n "$against" ]; then
@@ -74,8 +75,8 @@ measure_sweep() {
     program=$against at 4 other_usual join_sweep
     program=$against at 5 other_large join_sweep
   fi
-  mkdir -p "$root/artifacts"
-  bench sweep "$work/sweep_usual" "$turns" "$root/artifacts/sweep.tsv" "${swept[@]}"
+  mkdir -p "$results"
+  bench sweep "$work/sweep_usual" "$turns" "$results/sweep.tsv" "${swept[@]}"
   print_idle_use
   stop_background
 }

@@ -5,7 +5,7 @@ namespace NetworkBackend.Bench.Sweeping;
 /// <summary>Gives all addresses of one kind of page the same name. The examples keep names of their own.</summary>
 internal sealed partial class AddressShapes(Examples examples)
 {
-    public string Of(string address)
+    public string ShapeOf(string address)
     {
         var parts = address.Split('?', 2);
         var path = examples.Items.Aggregate(parts[0], (named, example) =>

@@ -51,11 +51,11 @@ internal sealed partial class ApiOperations(SweptServer server, JsonElement path
         List<Request> reads = [];
         foreach (var path in candidates)
         {
-            var caller = NeedsKey().IsMatch(path) ? server.Api : server.Visitor;
-            var reply = await caller.TryGet(path);
+            var client = NeedsKey().IsMatch(path) ? server.Api : server.Visitor;
+            var reply = await client.TryGet(path);
             if (reply.Status == HttpStatusCode.OK)
             {
-                reads.Add(new(caller.Role, "GET", path));
+                reads.Add(new(client.Role, "GET", path));
             }
         }
 

@@ -7,16 +7,16 @@ namespace NetworkBackend.Bench.Sweeping;
 /// <summary>Reads pages and sends their forms, as a browser without scripts does.</summary>
 internal static class Browsing
 {
-    public static Task<IDocument> Parse(this Caller browser, Reply page)
+    public static Task<IDocument> Parse(this Client browser, Reply page)
     {
-        Uri address = new(browser.Client.BaseAddress!, page.Path);
+        Uri address = new(browser.Http.BaseAddress!, page.Path);
         return BrowsingContext.New().OpenAsync(it => it.Content(page.Text).Address(address));
     }
 
     /// <param name="selector">Finds the button to press, or a field of the form.</param>
     /// <param name="typed">The fields to fill in, by their names.</param>
     public static async Task<Reply> Submit(
-        this Caller browser,
+        this Client browser,
         Reply page,
         string selector,
         params (string Name, string Value)[] typed

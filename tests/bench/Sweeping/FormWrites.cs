@@ -31,7 +31,7 @@ internal sealed class FormWrites(SweptServer server, Prose prose)
         );
     }
 
-    private async Task ErasePerson(Caller browser, string home)
+    private async Task ErasePerson(Client browser, string home)
     {
         var person = prose.Below(int.MaxValue);
         SweptNetwork network = new(server.Api, server.Examples, prose);
@@ -93,7 +93,7 @@ internal sealed class FormWrites(SweptServer server, Prose prose)
         await server.Timed(leader).As("publishing 300").Submit(preview, "[value=publiser]");
     }
 
-    private async Task<Reply> Send(Caller browser, string path, string selector, params (string, string)[] typed)
+    private async Task<Reply> Send(Client browser, string path, string selector, params (string, string)[] typed)
     {
         var page = await browser.Get(path);
         return await server.Timed(browser).Submit(page, selector, typed);

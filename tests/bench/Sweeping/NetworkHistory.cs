@@ -3,7 +3,7 @@ using static NetworkBackend.Bench.Sweeping.SweptNetwork;
 namespace NetworkBackend.Bench.Sweeping;
 
 /// <summary>Fills a server: once with the network's present, and then with rounds of its history.</summary>
-internal sealed class NetworkHistory(Caller api, Examples examples, Prose prose)
+internal sealed class NetworkHistory(Client api, Examples examples, Prose prose)
 {
     private const int DaysInARound = 180;
     private const int CountedWeeksInARound = 4;

@@ -5,7 +5,7 @@ namespace NetworkBackend.Bench.Sweeping;
 /// <summary>The API's writes to news and organisations. Each method can be repeated.</summary>
 internal sealed class NewsWrites(SweptServer server, Prose prose)
 {
-    private readonly Caller _timed = server.Timed(server.Api);
+    private readonly Client _timed = server.Timed(server.Api);
 
     public Func<Task>[] Scenarios => [Publish, CoPublish, Mirror, Upload, ChangeCentre, ChangeStaff, ChangeNetwork];
 

@@ -5,8 +5,12 @@ using static NetworkBackend.Bench.Sweeping.SweptNetwork;
 namespace NetworkBackend.Bench.Sweeping;
 
 /// <summary>Finds one address of each kind of page of the site and the desk, by following links.</summary>
+/// <remarks>A broken link ends the crawl with an error.</remarks>
 internal sealed partial class PageCrawl(SweptServer server, AddressShapes shapes)
 {
+    /// <summary>A kind of page can redirect for some items, and show for others.</summary>
+    private const int MaxTries = 5;
+
     private readonly Examples _examples = server.Examples;
 
     public async Task<List<Request>> FindPages()
@@ -51,30 +55,33 @@ internal sealed partial class PageCrawl(SweptServer server, AddressShapes shapes
         names.Select(it => $"{folder}/{_examples[it]}");
 
     /// <param name="inside">A pattern for the links to follow.</param>
-    private async Task<List<Request>> Crawl(Caller browser, string[] starts, string inside)
+    private async Task<List<Request>> Crawl(Client browser, string[] starts, string inside)
     {
         List<Request> found = [];
         Queue<string> waiting = new(starts);
-        HashSet<string> seen = [.. starts.Select(shapes.Of)];
+        HashSet<string> queued = [.. starts];
+        Dictionary<string, int> triesByShape = [];
         while (waiting.TryDequeue(out var path))
         {
-            var page = await browser.TryGet(path);
+            var shape = shapes.ShapeOf(path);
+            var tries = triesByShape.GetValueOrDefault(shape);
+            if (tries == MaxTries)
+            {
+                continue;
+            }
+
+            var page = await browser.Get(path);
+            triesByShape[shape] = page.Status == HttpStatusCode.OK ? MaxTries : tries + 1;
             if (page.Status == HttpStatusCode.OK)
             {
                 found.Add(new(browser.Role, "GET", path));
             }
-            else if (!page.IsSuccess)
-            {
-                await Console.Error.WriteLineAsync($"A link leads the {browser.Role} to {(int)page.Status}: {path}");
-            }
 
             var links = await ListLinks(browser, page);
-            foreach (var link in links.Where(it => Regex.IsMatch(it, inside) && !Unfollowed().IsMatch(it)))
+            var followed = links.Where(it => Regex.IsMatch(it, inside) && !Unfollowed().IsMatch(it));
+            foreach (var link in followed.Where(queued.Add))
             {
-                if (seen.Add(shapes.Of(link)))
-                {
-                    waiting.Enqueue(link);
-                }
+                waiting.Enqueue(link);
             }
         }
 
@@ -82,7 +89,7 @@ internal sealed partial class PageCrawl(SweptServer server, AddressShapes shapes
     }
 
     /// <summary>Only links to the same server.</summary>
-    private static async Task<IEnumerable<string>> ListLinks(Caller browser, Reply page)
+    private static async Task<IEnumerable<string>> ListLinks(Client browser, Reply page)
     {
         List<string?> links = [page.Location];
         if (page.MediaType is "text/html" or "application/xml")
@@ -93,7 +100,7 @@ internal sealed partial class PageCrawl(SweptServer server, AddressShapes shapes
             links.AddRange(document.QuerySelectorAll("sitemap loc").Select(it => it.TextContent));
         }
 
-        Uri address = new(browser.Client.BaseAddress!, page.Path);
+        Uri address = new(browser.Http.BaseAddress!, page.Path);
         return links
             .Select(it => Uri.TryCreate(address, it, out var target) ? target : address)
             .Where(it => it.Scheme == address.Scheme && it.Authority == address.Authority)

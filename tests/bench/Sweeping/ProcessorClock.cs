@@ -19,11 +19,12 @@ internal sealed class ProcessorClock(int server, int postmaster)
     /// <summary>Without the thread that optimises code in the background, whose work belongs to earlier requests.</summary>
     public async Task<(T Result, double Milliseconds)> Measure<T>(Func<Task<T>> work)
     {
-        var compilersBefore = ReadCompilerThreads();
+        var compilers = FindCompilerThreads();
         var processesBefore = ReadProcesses();
+        var compilersBefore = compilers.ToDictionary(it => it, ReadThread);
         var result = await work();
+        var compiling = SumIncrease(compilersBefore, compilers.ToDictionary(it => it, ReadThread));
         var used = SumIncrease(processesBefore, ReadProcesses());
-        var compiling = SumIncrease(compilersBefore, ReadCompilerThreads());
         return (result, Math.Max(MinMilliseconds, used - compiling));
     }
 
@@ -55,16 +56,15 @@ internal sealed class ProcessorClock(int server, int postmaster)
         }
     }
 
-    private Dictionary<string, double> ReadCompilerThreads()
-    {
-        var compilers =
-            from thread in Directory.GetDirectories($"/proc/{server}/task")
-            where ReadThreadFile(thread, "comm").StartsWith(".NET Tiered", StringComparison.Ordinal)
-            let nanoseconds = ReadThreadFile(thread, "schedstat").Split(' ')[0]
-            where nanoseconds.Length > 0
-            select (thread, double.Parse(nanoseconds, CultureInfo.InvariantCulture) / 1e6);
-        return compilers.ToDictionary();
-    }
+    private static double ReadThread(string thread) =>
+        ReadThreadFile(thread, "schedstat").Split(' ') is [var nanoseconds, _, _]
+            ? double.Parse(nanoseconds, CultureInfo.InvariantCulture) / 1e6
+            : 0;
+
+    private string[] FindCompilerThreads() =>
+        Array.FindAll(Directory.GetDirectories($"/proc/{server}/task"), it =>
+            ReadThreadFile(it, "comm").StartsWith(".NET Tiered", StringComparison.Ordinal)
+        );
 
     /// <summary>Milliseconds by process. <see cref="Process"/> only counts in steps of 10 ms.</summary>
     private Dictionary<int, double> ReadProcesses() =>

@@ -5,7 +5,7 @@ namespace NetworkBackend.Bench.Sweeping;
 /// <summary>The API's writes to offerings and activities. Each method can be repeated.</summary>
 internal sealed class ProgrammeWrites(SweptServer server, Prose prose)
 {
-    private readonly Caller _timed = server.Timed(server.Api);
+    private readonly Client _timed = server.Timed(server.Api);
     private readonly SweptNetwork _network = new(server.Api, server.Examples, prose);
     private readonly SweptNetwork _timedNetwork = new(server.Timed(server.Api), server.Examples, prose);
 

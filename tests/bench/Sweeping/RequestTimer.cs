@@ -36,7 +36,7 @@ internal sealed class RequestTimer(ProcessorClock clock, AddressShapes shapes)
 
 internal sealed record Request(string Role, string Method, string Path, string? Variant = null)
 {
-    public string Name(AddressShapes shapes) => $"{Role} {Method} {shapes.Of(Path)} {Variant}".TrimEnd();
+    public string Name(AddressShapes shapes) => $"{Role} {Method} {shapes.ShapeOf(Path)} {Variant}".TrimEnd();
 }
 
 /// <param name="Bytes">The size of the response, uncompressed.</param>

@@ -5,8 +5,8 @@ namespace NetworkBackend.Bench.Sweeping;
 /// <summary>The API's writes to joint responses. Each method can be repeated.</summary>
 internal sealed class ResponseWrites(SweptServer server, Prose prose)
 {
-    private readonly Caller _lead = server.Timed(server.Api) with { Key = server.Examples.Keys[MainCentre] };
-    private readonly Caller _party = server.Timed(server.Api) with { Key = server.Examples.Keys[Coordinator] };
+    private readonly Client _lead = server.Timed(server.Api) with { Key = server.Examples.Keys[MainCentre] };
+    private readonly Client _party = server.Timed(server.Api) with { Key = server.Examples.Keys[Coordinator] };
 
     public Func<Task>[] Scenarios =>
         [

@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace NetworkBackend.Bench.Sweeping;
 
 /// <summary>Sends each request to each server in turn, so that other load on the machine affects all of them.</summary>
@@ -5,6 +7,9 @@ namespace NetworkBackend.Bench.Sweeping;
 /// <param name="turns">Without the one that warms the servers up.</param>
 internal sealed class Sweep(SweptServer[] servers, int turns)
 {
+    private const int MeasuredServers = 2;
+
+    /// <summary>True if the build that is measured has refused a request, so that its figures are incomplete.</summary>
     public bool HasFailed { get; private set; }
 
     public async Task TimeReads(Request[] reads)
@@ -14,17 +19,8 @@ internal sealed class Sweep(SweptServer[] servers, int turns)
             await Console.Error.WriteLineAsync($"Reading {reads.Length} addresses, turn {turn} of {turns} …");
             foreach (var read in reads)
             {
-                foreach (var server in servers)
-                {
-                    await server.TimeUncached(read);
-                }
+                await TimeOnEachServer(read);
             }
-        }
-
-        var refused = reads.Where(read => servers[..2].Any(it => !it.Timer.Timed.Contains(read)));
-        foreach (var read in refused)
-        {
-            await Console.Error.WriteLineAsync($"Not timed at both sizes: {read.Role} {read.Path}");
         }
     }
 
@@ -38,7 +34,7 @@ internal sealed class Sweep(SweptServer[] servers, int turns)
             {
                 foreach (var (server, ofServer) in scenarios.Index())
                 {
-                    await Run(ofServer[scenario], mustSucceed: server < 2);
+                    await Run(ofServer[scenario], mustSucceed: server < MeasuredServers);
                 }
             }
         }
@@ -55,6 +51,19 @@ internal sealed class Sweep(SweptServer[] servers, int turns)
             .. new ResponseWrites(server, prose).Scenarios,
             .. new FormWrites(server, prose).Scenarios,
         ];
+    }
+
+    private async Task TimeOnEachServer(Request read)
+    {
+        foreach (var (number, server) in servers.Index())
+        {
+            var status = await server.TimeUncached(read);
+            if (status != HttpStatusCode.OK && number < MeasuredServers)
+            {
+                HasFailed = true;
+                await Console.Error.WriteLineAsync($"A read failed with {(int)status}: {read.Role} {read.Path}");
+            }
+        }
     }
 
     private async Task Run(Func<Task> scenario, bool mustSucceed)

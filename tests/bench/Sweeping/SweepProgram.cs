@@ -14,7 +14,7 @@ internal static class SweepProgram
     {
         var first = Number(firstRound);
         var examples = first == 0 ? new() : ReadExamples(folder);
-        var api = Caller.Connect("api", new(address), ReadOperatorKey(folder));
+        var api = Client.Connect("api", new(address), ReadOperatorKey(folder));
         NetworkHistory history = new(api, examples, new(Number(seed) + (first * 1_000_003)));
         if (first == 0)
         {

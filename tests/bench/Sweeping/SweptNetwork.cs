@@ -5,7 +5,7 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Bench.Sweeping;
 
 /// <summary>Makes the centres of an invented network and their items, through the API.</summary>
-internal sealed class SweptNetwork(Caller api, Examples examples, Prose prose)
+internal sealed class SweptNetwork(Client api, Examples examples, Prose prose)
 {
     public const string Id = "landsnettverket";
 

@@ -3,7 +3,7 @@ using static NetworkBackend.Bench.Sweeping.SweptNetwork;
 namespace NetworkBackend.Bench.Sweeping;
 
 /// <summary>Makes joint responses through the API. The two centres whose desks are timed take part in each.</summary>
-internal sealed class SweptResponses(Caller api, Examples examples, Prose prose)
+internal sealed class SweptResponses(Client api, Examples examples, Prose prose)
 {
     public static readonly ResponseSize Usual = new(Sections: 5, Paragraphs: 5, Parties: 6, Suggestions: 2);
 
@@ -107,7 +107,7 @@ internal sealed class SweptResponses(Caller api, Examples examples, Prose prose)
         }
     }
 
-    private Caller LeaderOf(string centre) => api with { Key = examples.Keys[centre] };
+    private Client LeaderOf(string centre) => api with { Key = examples.Keys[centre] };
 }
 
 /// <param name="Paragraphs">In each section.</param>

@@ -1,19 +1,20 @@
+using System.Net;
 using static NetworkBackend.Bench.Sweeping.SweptNetwork;
 
 namespace NetworkBackend.Bench.Sweeping;
 
-/// <summary>A filled server, with a caller in each role.</summary>
+/// <summary>A filled server, with a client in each role.</summary>
 internal sealed class SweptServer(Uri address, string operatorKey, Examples examples, RequestTimer timer)
 {
     public Examples Examples => examples;
     public RequestTimer Timer => timer;
-    public Caller Api { get; } = Caller.Connect("api", address, operatorKey);
-    public Caller Visitor { get; } = Caller.Connect("visitor", address);
-    public Caller Leader { get; } = Caller.Connect("leader", address);
-    public Caller NetworkCoordinator { get; } = Caller.Connect("coordinator", address);
-    public Caller Operator { get; } = Caller.Connect("operator", address);
+    public Client Api { get; } = Client.Connect("api", address, operatorKey);
+    public Client Visitor { get; } = Client.Connect("visitor", address);
+    public Client Leader { get; } = Client.Connect("leader", address);
+    public Client NetworkCoordinator { get; } = Client.Connect("coordinator", address);
+    public Client Operator { get; } = Client.Connect("operator", address);
 
-    public Caller Timed(Caller caller) => caller with { Timer = timer };
+    public Client Timed(Client client) => client with { Timer = timer };
 
     public async Task SignInEverybody()
     {
@@ -24,25 +25,25 @@ internal sealed class SweptServer(Uri address, string operatorKey, Examples exam
     }
 
     /// <summary>Makes a new person the leader of a centre.</summary>
-    public async Task<Caller> SignInAsLeaderOf(string centre)
+    public async Task<Client> SignInAsLeaderOf(string centre)
     {
         var person = await Api.Post("/v1/persons", new { name = "Leder" });
         await Api.Put($"/v1/centres/{centre}/staff/{person.Id}", new { role = "leader" });
-        var browser = Caller.Connect(Leader.Role, address);
+        var browser = Client.Connect(Leader.Role, address);
         await SignIn(browser, person.Id, "leader", centre);
         return browser;
     }
 
-    /// <summary>Empties the cache of pages with a write, and times the read.</summary>
-    public async Task TimeUncached(Request read)
+    /// <summary>Empties the cache of pages with a write that leaves no work behind, and times the read.</summary>
+    public async Task<HttpStatusCode> TimeUncached(Request read)
     {
-        var renamed = new { name = $"Leder {Guid.NewGuid():N}" };
-        await Api.Patch($"/v1/persons/{examples.Leaders[CentreIds[^1]]}", renamed);
-        Caller[] callers = [Api, Visitor, Leader, NetworkCoordinator, Operator];
-        await Timed(callers.Single(it => it.Role == read.Role)).TryGet(read.Path);
+        await Api.Post("/v1/persons", new { name = "Ny kollega" });
+        Client[] clients = [Api, Visitor, Leader, NetworkCoordinator, Operator];
+        var reply = await Timed(clients.Single(it => it.Role == read.Role)).TryGet(read.Path);
+        return reply.Status;
     }
 
-    private async Task SignIn(Caller browser, string person, string role, string? organisation)
+    private async Task SignIn(Client browser, string person, string role, string? organisation)
     {
         var link = new
         {

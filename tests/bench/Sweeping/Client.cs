@@ -1,12 +1,10 @@
 using System.Net;
-using System.Text;
-using System.Text.Json;
 
 namespace NetworkBackend.Bench.Sweeping;
 
 /// <summary>A program with a key, or a browser with its cookies.</summary>
 /// <param name="Role">The first word of its operations' names.</param>
-internal sealed record Caller(string Role, HttpClient Client, string? Key = null)
+internal sealed record Client(string Role, HttpClient Http, string? Key = null)
 {
     /// <summary>Times each request, if it is set.</summary>
     public RequestTimer? Timer { get; init; }
@@ -14,7 +12,7 @@ internal sealed record Caller(string Role, HttpClient Client, string? Key = null
     /// <summary>Tells this use of an operation from others, such as "100 people".</summary>
     public string? Variant { get; init; }
 
-    public static Caller Connect(string role, Uri server, string? key = null)
+    public static Client Connect(string role, Uri server, string? key = null)
     {
         SocketsHttpHandler handler = new()
         {
@@ -26,7 +24,7 @@ internal sealed record Caller(string Role, HttpClient Client, string? Key = null
         return new(role, client, key);
     }
 
-    public Caller As(string variant) => this with { Variant = variant };
+    public Client As(string variant) => this with { Variant = variant };
 
     public async Task<Reply> Get(string path) => (await TryGet(path)).EnsureSuccess();
 
@@ -73,41 +71,12 @@ internal sealed record Caller(string Role, HttpClient Client, string? Key = null
 
     private async Task<Reply> Exchange(HttpRequestMessage request, string path)
     {
-        using var response = await Client.SendAsync(request);
+        using var response = await Http.SendAsync(request);
         return new(path, response.StatusCode, await response.Content.ReadAsByteArrayAsync())
         {
             MediaType = response.Content.Headers.ContentType?.MediaType,
             Location = response.Headers.Location?.OriginalString,
             Version = response.Headers.ETag?.ToString(),
         };
-    }
-}
-
-internal sealed record Reply(string Path, HttpStatusCode Status, byte[] Body)
-{
-    private const int MaxShownCharacters = 500;
-
-    public string? MediaType { get; init; }
-    public string? Location { get; init; }
-
-    /// <summary>The ETag.</summary>
-    public string? Version { get; init; }
-
-    public bool IsSuccess => Status < HttpStatusCode.BadRequest;
-    public string Text => Encoding.UTF8.GetString(Body);
-    public JsonElement Json => JsonElement.Parse(Body);
-    public string Id => Field("id");
-
-    public string Field(string name) => Json.GetProperty(name).ToString();
-
-    public Reply EnsureSuccess()
-    {
-        if (IsSuccess)
-        {
-            return this;
-        }
-
-        var cause = string.Concat(Text.Split("<main")[^1].Take(MaxShownCharacters));
-        throw new HttpRequestException($"{Path}: {(int)Status} {cause}", inner: null, Status);
     }
 }
