@@ -23,7 +23,9 @@ internal sealed partial class SqliteSearchIndexMerger(
     private const long PagesInAStep = 100;
 
     private static readonly TimeSpan firstDelay = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan interval = TimeSpan.FromHours(1);
+
+    /// <summary>A merge rewrites the whole index, which takes about a second for 20,000 documents.</summary>
+    private static readonly TimeSpan interval = TimeSpan.FromDays(1);
 
     public async Task MergeIfFragmented(CancellationToken cancellation)
     {
@@ -83,6 +85,6 @@ internal sealed partial class SqliteSearchIndexMerger(
             return after - before > 1;
         });
 
-    [LoggerMessage(LogLevel.Warning, "The search index could not be merged; it is tried again in an hour")]
+    [LoggerMessage(LogLevel.Warning, "The search index could not be merged; it is tried again in a day")]
     private partial void NotMerged(Exception error);
 }
