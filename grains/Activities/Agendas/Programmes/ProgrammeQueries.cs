@@ -148,7 +148,7 @@ internal sealed class ProgrammeQueries(
         CancellationToken cancellation
     )
     {
-        var items = await rows.Load(by, organisation, period, cancellation);
+        var items = await rows.LoadUnended(by, organisation, period, cancellation);
         return new(items, await copy.CurrentDirectory(cancellation), plannedWeek, clock.GetUtcNow());
     }
 

@@ -25,7 +25,6 @@ internal sealed class ProgrammeRows(IReadModel readModel, IGrainFactory grains) 
         WHERE l.kind = '{ActivityRows.FormerOrganiserLabel}' AND l.value = @p0 AND l.dated >= @p1 AND l.dated < @p2
         """;
 
-    /// <summary>Without the offerings that have ended.</summary>
     public async Task<OwnItems> Load(
         Caller by,
         OrganisationId organisation,
@@ -33,22 +32,20 @@ internal sealed class ProgrammeRows(IReadModel readModel, IGrainFactory grains) 
         CancellationToken cancellation
     )
     {
-        if (!by.MayReadFor(organisation))
-        {
-            return new(organisation, Offerings: [], Activities: []);
-        }
+        var offerings = by.MayReadFor(organisation) ? await LoadOfferings(by, organisation, cancellation) : [];
+        return new(organisation, offerings, await LoadActivities(by, organisation, period, cancellation));
+    }
 
-        var begins = period.Begins.ToUniversalTime();
-        Statement query = new(
-            ActivitiesInPeriod,
-            [organisation.Value, begins, period.Ends.ToUniversalTime(), begins.AddDays(-MaxDaysAfterEnd)]
-        );
-        var activities = await readModel.Query(query, row => ActivityQueries.ReadView(row, by), cancellation);
-        return new(
-            organisation,
-            await grains.OfferingQueries.ListUnended(by, organisation, cancellation),
-            [.. activities.DistinctBy(it => it.Id)]
-        );
+    /// <summary>The same without the offerings that have ended, which have no dates.</summary>
+    public async Task<OwnItems> LoadUnended(
+        Caller by,
+        OrganisationId organisation,
+        Period period,
+        CancellationToken cancellation
+    )
+    {
+        var offerings = await grains.OfferingQueries.ListUnended(by, organisation, cancellation);
+        return new(organisation, offerings, await LoadActivities(by, organisation, period, cancellation));
     }
 
     /// <summary>The activities of a period that the organisation has left since they were held.</summary>
@@ -72,7 +69,6 @@ internal sealed class ProgrammeRows(IReadModel readModel, IGrainFactory grains) 
         return [.. activities];
     }
 
-    /// <summary>With those that have ended.</summary>
     public async Task<ImmutableArray<OfferingView>> LoadOfferings(
         Caller by,
         OrganisationId organisation,
@@ -89,5 +85,26 @@ internal sealed class ProgrammeRows(IReadModel readModel, IGrainFactory grains) 
         } while (page.Length == OfferingsAtOnce);
 
         return [.. offerings];
+    }
+
+    private async Task<ImmutableArray<ActivityView>> LoadActivities(
+        Caller by,
+        OrganisationId organisation,
+        Period period,
+        CancellationToken cancellation
+    )
+    {
+        if (!by.MayReadFor(organisation))
+        {
+            return [];
+        }
+
+        var begins = period.Begins.ToUniversalTime();
+        Statement query = new(
+            ActivitiesInPeriod,
+            [organisation.Value, begins, period.Ends.ToUniversalTime(), begins.AddDays(-MaxDaysAfterEnd)]
+        );
+        var activities = await readModel.Query(query, row => ActivityQueries.ReadView(row, by), cancellation);
+        return [.. activities.DistinctBy(it => it.Id)];
     }
 }

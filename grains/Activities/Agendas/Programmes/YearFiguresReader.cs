@@ -19,7 +19,7 @@ internal sealed class YearFiguresReader(
         var now = clock.GetUtcNow();
         var today = Oslo.DayOf(now);
         Period year = new(new DateOnly(query.Year, 1, 1), new DateOnly(query.Year, 12, 31));
-        var items = await LoadWithEndedOfferings(by, query.Organisation, year, cancellation);
+        var items = await rows.Load(by, query.Organisation, year, cancellation);
         var left = await rows.LoadLeftActivities(by, query.Organisation, year, cancellation);
         var activities = await ReadActivities(by, items, left, query.Year, cancellation);
         var byGroup = activities.ToLookup(it => OwnGroupOf(it.Activity, items));
@@ -69,18 +69,6 @@ internal sealed class YearFiguresReader(
                 .Offerings.FirstOrDefault(it => it.Id == activity.Profile.Offering && it.State != OfferingState.Draft)
                 ?.Id
             : null;
-
-    private async Task<OwnItems> LoadWithEndedOfferings(
-        Caller by,
-        OrganisationId organisation,
-        Period year,
-        CancellationToken cancellation
-    )
-    {
-        var items = await rows.Load(by, organisation, year, cancellation);
-        var offerings = by.MayReadFor(organisation) ? await rows.LoadOfferings(by, organisation, cancellation) : [];
-        return items with { Offerings = offerings };
-    }
 
     private async Task<List<ActivityFigures>> ReadActivities(
         Caller by,

@@ -152,7 +152,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
 
         var activities = await NetworkPages.LoadListedActivities(grains, id, request.Context.Site.Now, cancellation);
-        var coming = activities.Reverse();
+        var coming = activities.Where(it => (it.Ends ?? it.Dated) > request.Context.Site.Now).Reverse();
 
         // An activity that is listed needs no announcement beside it.
         var filter = UpdateFilter.Published with { Network = id, NotAnnouncing = [.. coming.Select(it => it.Id)] };
