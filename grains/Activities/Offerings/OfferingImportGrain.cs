@@ -28,13 +28,13 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
     )
     {
         var storedOfferings = await LoadCurrentOfferings(command.By);
+
+        // Before the first write, so that the result does not depend on which entries share a batch.
+        var areDuplicates = await ForEachInBatches(list, entry => IsDuplicate(command.By, entry, storedOfferings));
+        var duplicates = list.Where((_, index) => areDuplicates[index]).Select(it => it.Id).ToHashSet();
         return await ForEachInBatches(list, async entry =>
-        {
-            var isDuplicate = entry.Group is { } group
-                ? DuplicateOfferings.Contain(storedOfferings, group, Today)
-                : await HasActivity(command.By, entry.Activity!);
-            return isDuplicate ? null : await Reconcile(command.Step(entry.Id), entry);
-        });
+            duplicates.Contains(entry.Id) ? null : await Reconcile(command.Step(entry.Id), entry)
+        );
     }
 
     public async Task<Outcome<OfferingView>> Add(
@@ -46,7 +46,7 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
     {
         var (id, facts) = offering;
         var storedOfferings = await LoadCurrentOfferings(command.By);
-        var isRepeatedCommand = storedOfferings.Exists(it => it.Id == id);
+        var isRepeatedCommand = storedOfferings.Any(it => it.Id == id);
         return !isRepeatedCommand && DuplicateOfferings.Contain(storedOfferings, facts, Today)
             ? OfferingRefusals.Duplicate
             : await GrainFactory.Offering(id).Create(command, CentreId, facts, publish, CancellationToken.None);
@@ -95,6 +95,11 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
         return outcome.Refusal;
     }
 
+    private async Task<bool> IsDuplicate(Caller by, ListEntry entry, ImmutableArray<OfferingView> storedOfferings) =>
+        entry.Group is { } group
+            ? DuplicateOfferings.Contain(storedOfferings, group, Today)
+            : await HasActivity(by, entry.Activity!);
+
     /// <summary>True if the centre has an activity with a new one's title, start and place.</summary>
     private async Task<bool> HasActivity(Caller by, WantedActivity wanted)
     {
@@ -114,28 +119,8 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
     }
 
     /// <summary>Others than its editors are refused by each offering, and learn nothing about duplicates.</summary>
-    private async Task<List<OfferingView>> LoadCurrentOfferings(Caller by)
-    {
-        var offerings = by.MayEditFor(CentreId) ? await LoadStoredOfferings(by, CancellationToken.None) : [];
-        return offerings.FindAll(it => it.State != OfferingState.Ended);
-    }
-
-    private async Task<List<OfferingView>> LoadStoredOfferings(Caller by, CancellationToken cancellation)
-    {
-        List<OfferingView> allOfferings = [];
-        ImmutableArray<OfferingView> page;
-        do
-        {
-            page = await GrainFactory.OfferingQueries.List(
-                by,
-                CentreId,
-                allOfferings.LastOrDefault()?.Id.Value,
-                PageSize,
-                cancellation
-            );
-            allOfferings.AddRange(page);
-        } while (page.Length == PageSize);
-
-        return allOfferings;
-    }
+    private async Task<ImmutableArray<OfferingView>> LoadCurrentOfferings(Caller by) =>
+        by.MayEditFor(CentreId)
+            ? await GrainFactory.OfferingQueries.ListUnended(by, CentreId, CancellationToken.None)
+            : [];
 }
