@@ -20,7 +20,8 @@ bash deploy/bench.sh [MODE …] [--updates N] [--seconds 4] [--turns 5] [--warm-
 
 Modes; without one, the first five run:
   --appends        durable appends to the event log
-  --start          the time until a new server responds, also from each archive of a release
+  --start          the time until a new server responds, also from each archive of a release; and the first request
+                   for ten pages, ten seconds after starting the archive for Linux x64
   --posts          publishing updates over HTTP
   --registrations  registering for large activities, and the opening of registration
   --pages          cached feeds and pages of the site, among 100,000 updates
@@ -48,7 +49,7 @@ Options:
   --turns    how often a measurement and its reference alternate
   --warm-up  the most seconds of load before a server is measured; it ends earlier when the rate is level
   --against  NetworkBackend.Api.dll of another build, as a further reference for --posts, --mix, --responses,
-             --sweep and --upgrade
+             --sweep, --start and --upgrade. For --start, unpack that build's archive for Linux x64
   --mix-on   runs only this part of --mix; can be repeated
   --sweep-on the database of --sweep
   --seed     another number gives --sweep other data

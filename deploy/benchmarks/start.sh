@@ -90,6 +90,7 @@ PAGES
 # Starts the server without sending a request, which would do a part of the first visitor's work.
 start_unvisited_server() {
   local log=$work/server-${folder##*/}.log pause
+  : >"$log" # it has the lines of the last start
   sleep "$(scaled 10 0)" &
   pause=$!
   dotnet "$program" --bind "$host" --port "$port" --data "$folder" >"$log" 2>&1 &

@@ -13,7 +13,7 @@ public partial class RunningTheBenchmarks
     private static readonly Dictionary<string, string> lastRows = new()
     {
         ["--appends"] = "append to a stream of 100,000 events",
-        ["--start"] = "first response of a new server, postgres",
+        ["--start"] = "first request ten seconds after a start: a response at the desk",
         ["--posts"] = "one caller publishes an update, postgres",
         ["--registrations"] = "260 register in the first 0 s, none lost, in the order of arrival, postgres",
         ["--pages"] = "memory of the server after this",
