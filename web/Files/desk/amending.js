@@ -11,7 +11,9 @@ const doubleTapMilliseconds = 500;
  * @returns {Promise<{ response: Response, fresh: Document } | null>} Null if it is unknown whether the form has arrived.
  */
 async function postForm(form, button) {
-  const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
+  // With the line endings of a plain form, so that the server recognises this one if it is sent again as such.
+  const fields = [...new FormData(form)].map(([name, value]) => [name, `${value}`.replace(/\r?\n/g, '\r\n')]);
+  const body = new URLSearchParams(fields);
   if (button?.name) body.set(button.name, button.value);
   const signal = abortAfter(answerTimeout);
   await Promise.all(kept.map((it) => it.flush(signal)));

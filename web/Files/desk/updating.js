@@ -26,7 +26,7 @@ function keyOf(node) {
   if (node instanceof HTMLDetailsElement) return `fold ${node.firstElementChild?.textContent?.replace(/\d/g, '')}`;
   if (!(node instanceof Element)) return node.nodeName;
   if (node.className === 'paragraph') return `paragraph ${node.querySelector('[id^=avsnitt-]')?.firstChild?.textContent}`;
-  return node.id.startsWith('avsnitt-') ? 'text' : `${node.nodeName} ${node.id || node.getAttribute('class')}`;
+  return node.id.startsWith('avsnitt-') ? 'text' : `${node.nodeName} ${node.id || node.classList[0]}`;
 }
 
 /** @param {string} key */
@@ -78,6 +78,9 @@ function updateChildren(parent, fresh, update) {
   const count = (/** @type {string} */ key, /** @type {number} */ step) => surplus.set(key, surplusOf(key) + step);
   shown.forEach((it) => count(it.key, 1));
   wanted.forEach((it) => count(it.key, -1));
+  const removeUnlessTypedIn = (/** @type {ChildNode} */ node) => {
+    if (![...update.typed].some((form) => node.contains(form))) node.remove();
+  };
 
   for (const { node, key } of wanted) {
     const isEditedFrom = (/** @type {string} */ old) => isParagraph(old) && isParagraph(key) && surplusOf(old) > 0 && surplusOf(key) < 0;
@@ -85,7 +88,8 @@ function updateChildren(parent, fresh, update) {
     const isSpare = (/** @type {string} */ old) => node instanceof Element && (old === '#text' || surplusOf(old) > 0);
     while (shown.length > 0 && !fits(shown[0].key) && isSpare(shown[0].key)) {
       count(shown[0].key, -1);
-      shown.shift()?.node.remove();
+      removeUnlessTypedIn(shown[0].node);
+      shown.shift();
     }
     const old = shown.length > 0 && fits(shown[0].key) ? shown.shift() : null;
     count(key, 1);
@@ -97,7 +101,7 @@ function updateChildren(parent, fresh, update) {
       update.added.push(node);
     }
   }
-  shown.forEach((it) => it.node.remove());
+  shown.forEach((it) => removeUnlessTypedIn(it.node));
 }
 
 /**
