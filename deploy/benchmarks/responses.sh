@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2034,SC2154,SC2317
 # Measures the lead's page of a joint text, also in Chromium, and single calls to its grain. Sourced by deploy/bench.sh.
 
-# Writes a letter with open suggestions on the running server: prepare_letter NAME PAGES [COMMENTS]
-prepare_letter() { bench letter "$address" "$folder/operator.key" "$2" "$suggestions" "${3:-0}" >"$folder.$1"; }
+# Writes a letter with open suggestions on the running server: prepare_letter NAME PAGES [COMMENTS] [SECTIONS]
+prepare_letter() { bench letter "$address" "$folder/operator.key" "$2" "${4:-1}" "$suggestions" "${3:-0}" >"$folder.$1"; }
 
 # Prints the mean time of a letter's page in milliseconds, and fails unless it has every suggestion: view_letter NAME
 view_letter() {
@@ -49,7 +49,7 @@ measure_letter() { # sqlite or postgres
 # Prints the milliseconds until the next suggestion is in view, in a new letter: time_answers in-place|whole-load
 time_answers() {
   local path cookie
-  prepare_letter answered "$(scaled 60 1)"
+  prepare_letter answered "$(scaled 60 1)" 0 "$(scaled 30 1)"
   read -r path cookie <"$folder.answered"
   NODE_PATH="$work/node_modules" node "$root/deploy/benchmarks/answering.cjs" "$(command -v chromium)" \
     "$address$path" "$cookie" "$1" "$(scaled 5 1)"
@@ -58,7 +58,7 @@ time_answers() {
 measure_answers() {
   local folder=$work/answers suggestions what measurements=(in_place whole_load)
   suggestions=$(scaled 70 2)
-  what="milliseconds until the next of $suggestions suggestions in 60 pages is in view, Chromium at 390 px"
+  what="milliseconds until the next of $suggestions suggestions in 60 pages and 30 sections is in view, Chromium at 390 px"
   in_place() { time_answers in-place; }
   whole_load() { time_answers whole-load; }
   whole_load_of_other() { on_other whole_load; }

@@ -22,13 +22,8 @@ return args switch
     ["deep", var address, var pages] => await Deep.Run(address, pages),
     ["distance", var port, var target, var milliseconds] => await Distance.Run(port, target, milliseconds),
     ["responses", var folder, var database] => await Responses.Run(folder, database),
-    ["letter", var address, var keyFile, var pages, var suggestions, var comments] => await ReviewedLetter.Prepare(
-        address,
-        keyFile,
-        pages,
-        suggestions,
-        comments
-    ),
+    ["letter", var address, var keyFile, var pages, var sections, var suggestions, var comments] =>
+        await ReviewedLetter.Prepare(address, keyFile, pages, sections, suggestions, comments),
     ["registrations", var folder, var database] => await Registrations.Run(folder, database),
     ["offerings", var folder, var database] => await Offerings.Run(folder, database),
     ["selections", var folder, var small, var large, var updates] => await SelectionCosts.Run(
@@ -86,7 +81,7 @@ return args switch
 static int Usage()
 {
     Console.Error.WriteLine(
-        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, upgrade-data FOLDER DATABASE UPDATES, request-rebuild FOLDER DATABASE, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, distance PORT TARGET-PORT MILLISECONDS, responses FOLDER DATABASE, letter ADDRESS KEYFILE PAGES SUGGESTIONS, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, selections FOLDER SMALL-DATABASE LARGE-DATABASE UPDATES, mix ADDRESS KEYFILE SIZE YEARS, mix-partners, mix-writer, sweep-fill ADDRESS FOLDER FIRST-ROUND ROUNDS SEED, sweep FOLDER TURNS RESULTS SERVER…, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS TURNS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES TURNS, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED"
+        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, upgrade-data FOLDER DATABASE UPDATES, request-rebuild FOLDER DATABASE, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, distance PORT TARGET-PORT MILLISECONDS, responses FOLDER DATABASE, letter ADDRESS KEYFILE PAGES SECTIONS SUGGESTIONS COMMENTS, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, selections FOLDER SMALL-DATABASE LARGE-DATABASE UPDATES, mix ADDRESS KEYFILE SIZE YEARS, mix-partners, mix-writer, sweep-fill ADDRESS FOLDER FIRST-ROUND ROUNDS SEED, sweep FOLDER TURNS RESULTS SERVER…, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS TURNS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES TURNS, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED"
     );
     return 1;
 }

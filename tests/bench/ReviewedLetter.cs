@@ -19,6 +19,7 @@ internal sealed class ReviewedLetter(HttpClient client)
         string address,
         string keyFile,
         string pages,
+        string sections,
         string suggestions,
         string comments
     )
@@ -27,27 +28,31 @@ internal sealed class ReviewedLetter(HttpClient client)
         var key = await File.ReadAllTextAsync(keyFile);
         client.DefaultRequestHeaders.Authorization = new("Bearer", key.Trim());
         ReviewedLetter letter = new(client);
-        var text = WriteText(int.Parse(pages, CultureInfo.InvariantCulture));
-        var id = await letter.BeginResponse(text);
-        await letter.Suggest(id, text, int.Parse(suggestions, CultureInfo.InvariantCulture));
+        var texts = WriteSections(
+            int.Parse(pages, CultureInfo.InvariantCulture),
+            int.Parse(sections, CultureInfo.InvariantCulture)
+        );
+        var id = await letter.BeginResponse(texts);
+        await letter.Suggest(id, texts, int.Parse(suggestions, CultureInfo.InvariantCulture));
         await letter.Comment(id, int.Parse(comments, CultureInfo.InvariantCulture));
         Console.WriteLine($"/desk/{Lead}/svar/{id} {await letter.SignIn()}");
         return 0;
     }
 
     /// <summary>A page has about 2,600 characters.</summary>
-    private static string WriteText(int pages)
+    private static string[] WriteSections(int pages, int sections)
     {
         Random random = new(pages);
         string[] syllables = ["ba", "de", "fi", "go", "hå", "ke", "lø", "mu", "ny", "ræ"];
         var sentences = Enumerable.Range(0, pages * SentencesOnAPage).Select(_ => $"Vi {ChangedWord} {WriteWords()}.");
-        return string.Join("\n\n", sentences.Chunk(SentencesInAParagraph).Select(it => string.Join(' ', it)));
+        string[] paragraphs = [.. sentences.Chunk(SentencesInAParagraph).Select(it => string.Join(' ', it))];
+        return [.. paragraphs.Chunk(paragraphs.Length / sections).Select(it => string.Join("\n\n", it))];
 
         string WriteWords() =>
             string.Join(' ', Enumerable.Range(0, 12).Select(_ => string.Concat(random.GetItems(syllables, 3))));
     }
 
-    private async Task<string> BeginResponse(string text)
+    private async Task<string> BeginResponse(string[] texts)
     {
         var deadline = ProcessClock
             .Current.GetUtcNow()
@@ -66,7 +71,7 @@ internal sealed class ReviewedLetter(HttpClient client)
         );
         var id = consultation.GetProperty("id").GetString()!;
         string[] centres = [Party];
-        var sections = new[] { new { title = "Svaret vårt", text } };
+        var sections = texts.Select(text => new { title = "Svaret vårt", text });
         await Send(
             HttpMethod.Post,
             $"/v1/consultations/{id}/response",
@@ -82,19 +87,21 @@ internal sealed class ReviewedLetter(HttpClient client)
     }
 
     /// <summary>One more is accepted, so that the open ones have to be merged.</summary>
-    private async Task Suggest(string id, string text, int open)
+    private async Task Suggest(string id, string[] texts, int open)
     {
         var responsePath = $"/v1/consultations/{id}/response";
-        var places = Enumerable
-            .Range(0, text.Length)
-            .Where(it => text.AsSpan(it).StartsWith(ChangedWord, StringComparison.Ordinal))
-            .ToList();
+        var places = (
+            from section in texts.Index()
+            from offset in Enumerable.Range(0, section.Item.Length)
+            where section.Item.AsSpan(offset).StartsWith(ChangedWord, StringComparison.Ordinal)
+            select (Section: section.Index + 1, Offset: offset)
+        ).ToList();
         for (var number = 0; number <= open; number++)
         {
-            var from = places[number * places.Count / (open + 1)];
+            var (section, from) = places[number * places.Count / (open + 1)];
             await Send(
                 HttpMethod.Post,
-                $"{responsePath}/sections/1/amendments",
+                $"{responsePath}/sections/{section}/amendments",
                 new
                 {
                     basedOn = 1,

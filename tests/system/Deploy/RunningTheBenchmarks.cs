@@ -77,10 +77,15 @@ public partial class RunningTheBenchmarks
 
     private sealed class BenchmarkFactAttribute : FactAttribute
     {
+        private static readonly string[] programs = ["wrk", "chromium", "npm"];
+
         public BenchmarkFactAttribute() =>
             Skip =
-                PostgresServer.Binaries is not null && File.Exists("/usr/bin/wrk")
+                PostgresServer.Binaries is not null && programs.All(IsOnPath)
                     ? null
-                    : "the benchmarks need wrk and PostgreSQL's programs (apt-get install wrk postgresql)";
+                    : "the benchmarks need further programs (apt-get install wrk chromium npm postgresql)";
+
+        private static bool IsOnPath(string program) =>
+            Environment.GetEnvironmentVariable("PATH")!.Split(':').Any(it => File.Exists(Path.Combine(it, program)));
     }
 }
