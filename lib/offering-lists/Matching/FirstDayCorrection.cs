@@ -45,15 +45,19 @@ internal sealed class FirstDayCorrection
             return wanted;
         }
 
-        var hasBegunAsChosen = firstDay <= _today && _chosenDay == _today;
+        // The form shows one day. A group whose times begin on another has no part in its correction.
+        var shownDay = firstDay < _today ? _today : firstDay;
+        if (shownDay != CurrentDay)
+        {
+            return wanted;
+        }
+
         var stored = match.Group!.Facts.Times;
-        return hasBegunAsChosen
-            ? wanted
-            : wanted with
-            {
-                Times = LatestTimeChanges.MoveTo(stored, _chosenDay),
-                Period = new(stored.From, stored.Until),
-                TimesFrom = _today,
-            };
+        return wanted with
+        {
+            Times = LatestTimeChanges.MoveTo(stored, _chosenDay),
+            Period = new(stored.From, stored.Until),
+            TimesFrom = _today,
+        };
     }
 }

@@ -60,6 +60,21 @@ public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLife
     }
 
     [Fact]
+    public async Task a_corrected_day_leaves_a_group_whose_new_times_have_begun()
+    {
+        const string List = $"{Headings}Tur;torsdag 12-14\nMiddag;fredag 15-17";
+        await _desk.PasteAndSave($"{Headings}Tur;torsdag 12-14");
+        await _desk.Paste(List);
+        await _desk.Save(("gjelder-fra", Day(7)));
+
+        await _desk.Paste(List);
+        await _desk.Editor.Press("Les på nytt", ("gjelder-fra", Day(14)));
+        await _desk.Save();
+
+        Assert.Equal(["2 15 Middag", "3 12 Tur", "9 15 Middag", "10 12 Tur"], await _desk.Agenda(weeks: 2));
+    }
+
+    [Fact]
     public async Task the_day_of_other_new_times_does_not_put_off_an_earlier_change()
     {
         await _desk.PasteAndSave($"{Headings}Tur;torsdag 12-14");
