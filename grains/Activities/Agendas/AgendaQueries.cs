@@ -176,9 +176,13 @@ internal sealed class AgendaQueries(
         CancellationToken cancellation
     )
     {
+        var offerings = planned.Offering is { } offering
+            ? await rows.LoadOfferingsOfAnyAudience([offering.Value], cancellation)
+            : [];
         var change = PlannedChangePreview.ToWatchedChange(
             planned,
             await copy.CurrentDirectory(cancellation),
+            offerings.SingleOrDefault(),
             Oslo.DayOf(clock.GetUtcNow())
         );
         if (!by.MayEditFor(planned.Centre) || change is null || change.Before == change.After)

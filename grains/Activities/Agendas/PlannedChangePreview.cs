@@ -7,9 +7,15 @@ namespace NetworkBackend.Agendas;
 internal static class PlannedChangePreview
 {
     /// <summary>Null if nothing depends on the centre or the offering, or if saving will be refused.</summary>
-    public static WatchedChange? ToWatchedChange(PlannedChange planned, AgendaSources sources, DateOnly today)
+    /// <param name="offering">The offering that changes, if it is published for any audience.</param>
+    public static WatchedChange? ToWatchedChange(
+        PlannedChange planned,
+        AgendaSources sources,
+        OfferingView? offering,
+        DateOnly today
+    )
     {
-        if (CurrentFacts(planned, sources) is not { } before)
+        if (CurrentFacts(planned, sources, offering) is not { } before)
         {
             return null;
         }
@@ -42,17 +48,18 @@ internal static class PlannedChangePreview
     }
 
     /// <summary>The facts of now with all times, because new exceptions are compared with the usual ones.</summary>
-    private static WatchedFacts? CurrentFacts(PlannedChange planned, AgendaSources sources)
+    private static WatchedFacts? CurrentFacts(PlannedChange planned, AgendaSources sources, OfferingView? offering)
     {
         if (planned.IsResumed)
         {
             return new(planned.Centre, WeeklyTimes.None);
         }
 
-        if (planned.Offering is { } id)
+        if (planned.Offering is not null)
         {
-            var offering = sources.OfferingsByCentre[planned.Centre].FirstOrDefault(it => it.View.Id == id);
-            return offering is null ? null : WatchedFactsConversion.FactsOf(offering.View);
+            return offering is not null && offering.Owner == planned.Centre
+                ? WatchedFactsConversion.FactsOf(offering)
+                : null;
         }
 
         var centre = sources.CentresById.GetValueOrDefault(planned.Centre);

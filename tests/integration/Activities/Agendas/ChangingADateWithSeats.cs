@@ -147,15 +147,32 @@ public sealed class ChangingADateWithSeats(RunningGateway gateway) : IAsyncLifet
     [Fact]
     public async Task an_offering_that_only_members_see_keeps_its_activity_and_still_moves_it()
     {
-        string[] networks = [await gateway.CreateNetwork()];
-        var members = new[] { new { member = _desk.Centre, role = "coordinator" } };
-        await Staff.Put($"/v1/networks/{networks[0]}/members:sync", new { members }).IsStatus(200);
-        await Staff.Patch(_group, new { audience = "members", networks }, IfMatch.Any).IsStatus(200);
+        await RestrictToMembers();
         await AssertAgendaAndNotices(["1 11 Plasser"], notices: 0);
 
         await Staff.Patch(_group, new { times = At15("tue") }, IfMatch.Any).IsStatus(200);
 
         await AssertAgendaAndNotices(["1 15 Plasser"], notices: 1);
+    }
+
+    [Fact]
+    public async Task pausing_an_offering_that_only_members_see_names_the_participant_first()
+    {
+        await RestrictToMembers();
+        await _desk.Editor.Open($"/desk/{_desk.Centre}/tilbud/{GroupId}");
+
+        await _desk.Editor.Press("Ta en pause");
+
+        _desk.Editor.Shows("Plasser (1)");
+        await AssertAgendaAndNotices(["1 11 Plasser"], notices: 0);
+    }
+
+    [Fact]
+    public async Task a_list_without_the_offering_warns_that_ending_it_cancels_seats()
+    {
+        await _desk.Paste($"{Headings}Middag;onsdag 15-17");
+
+        Assert.False(Assert.Single(_desk.Ticks("sammen med tilbudet")).IsChecked);
     }
 
     [Fact]
@@ -176,6 +193,14 @@ public sealed class ChangingADateWithSeats(RunningGateway gateway) : IAsyncLifet
                 ends = "17:00",
             },
         ];
+
+    private async Task RestrictToMembers()
+    {
+        string[] networks = [await gateway.CreateNetwork()];
+        var members = new[] { new { member = _desk.Centre, role = "coordinator" } };
+        await Staff.Put($"/v1/networks/{networks[0]}/members:sync", new { members }).IsStatus(200);
+        await Staff.Patch(_group, new { audience = "members", networks }, IfMatch.Any).IsStatus(200);
+    }
 
     private Task CatchUp() => DependentItems.CatchUp(gateway.Services.GetRequiredService<IGrainFactory>());
 

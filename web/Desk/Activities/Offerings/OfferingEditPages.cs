@@ -465,8 +465,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
 
         // Activities follow the dates only of a published offering.
         var times = to == OfferingState.Published ? savedOffering.Facts.Times : WeeklyTimes.None;
-        var isResumed =
-            to == OfferingState.Published && savedOffering.State != to && savedOffering.Facts.MembersOf is null or [];
+        var isResumed = to == OfferingState.Published && savedOffering.State != to;
         PlannedChange planned = new(savedOffering.Owner, savedOffering.Id, times, IsResumed: isResumed);
         if (await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation) is { } question)
         {

@@ -47,14 +47,28 @@ internal sealed class ListLines(
         ];
     }
 
-    public ListLine DescribeMissing(OfferingView group)
+    /// <summary>The lines that offer to end the groups that the list does not name.</summary>
+    public async Task<IEnumerable<ListLine>> DescribeMissing(
+        ImmutableArray<OfferingView> groups,
+        IOfferingImportGrain import,
+        CancellationToken cancellation
+    )
     {
+        WantedOffering ended = new() { State = WantedState.Ended };
+        ImmutableArray<ListEntry> entries = [.. groups.Select(it => new ListEntry(it.Id.Value, ended, Activity: null))];
+        var comparisons = await import.Compare(request.By, entries, cancellation);
+        return groups.Zip(entries, comparisons).Select(it => DescribeEnding(it.First, it.Second, it.Third));
+    }
+
+    private ListLine DescribeEnding(OfferingView group, ListEntry entry, Outcome<ProgrammeComparison> comparison)
+    {
+        var cancelsSeats = group.State == OfferingState.Published && comparison.Value is { HasSignUps: true };
         PreviewRow row = new(PreviewSection.Missing, group.Id.Value, _summaries.TitleOf(group))
         {
             Summary = _summaries.DescribeTimes(WeeklySlots.Latest(group.Facts.Times)),
+            Remarks = cancelsSeats ? [Words.DatesWithSignUpFollow] : [],
         };
-        WantedOffering ended = new() { State = WantedState.Ended };
-        return new(row, new(group.Id.Value, ended, Activity: null) { Ticked = [ProgrammeField.State] });
+        return new(row, entry with { Ticked = [ProgrammeField.State] });
     }
 
     private ListEntry ToEntry(ListMatch match) =>

@@ -119,13 +119,13 @@ internal sealed class ListReading(IGrainFactory grains, DeskRequest request)
         var chosenDay = request.HasField(ImportedList.TimesFromField) ? TimesFrom : null;
         FirstDayCorrection correction = new(matches, chosenDay, Today);
         ListLines lines = new(request, list.SourceTextDigest, chosenDay ?? suggestedDay, correction, knownPlaces);
+        var import = grains.OfferingImport(request.Organisation);
+        var listed = await lines.Describe(matches, import, cancellation);
+        var missing = await lines.DescribeMissing([.. matcher.FindMissingGroups(matches)], import, cancellation);
         ImmutableArray<ListLine> all =
         [
-            .. await lines.Describe(matches, grains.OfferingImport(request.Organisation), cancellation),
-            .. matcher
-                .FindMissingGroups(matches)
-                .Select(lines.DescribeMissing)
-                .OrderBy(it => it.Preview.Title, NorwegianOrder.NameComparer),
+            .. listed,
+            .. missing.OrderBy(it => it.Preview.Title, NorwegianOrder.NameComparer),
         ];
         var ticked = (list with { Lines = all }).Preview.WithSubmittedTicks(request).Rows;
         return list with
