@@ -14,26 +14,8 @@ internal static class DroppedDayFinder
         CancellationToken cancellation
     )
     {
-        var current = journal.LastCommit.State;
-        if (current.CourseHistory?.Dropped.Any(it => it.Day == day) != true)
-        {
-            return null;
-        }
-
-        Activity? beforeCancellation = null;
-        var before = Activity.None;
-        await foreach (var (_, after) in journal.ReadHistory(cancellation))
-        {
-            if (!ReferenceEquals(before.Facts, after.Facts) && MeetsOn(before, day) && !MeetsOn(after, day))
-            {
-                var hasFewerDays = after.Schedule.MeetingDays.Length < before.Schedule.MeetingDays.Length;
-                beforeCancellation = hasFewerDays ? before : null;
-            }
-
-            before = after;
-        }
-
-        return beforeCancellation is null ? null : ReadDay(beforeCancellation, current, day);
+        var found = await FindAll(journal, [day], cancellation);
+        return found.SingleOrDefault();
     }
 
     /// <summary>Those of some days that were cancelled.</summary>
@@ -43,17 +25,32 @@ internal static class DroppedDayFinder
         CancellationToken cancellation
     )
     {
-        ImmutableArray<RestorableDay> dropped = [];
-        foreach (var day in days.Distinct())
+        var current = journal.LastCommit.State;
+        var droppedDates = current.CourseHistory?.Dropped ?? [];
+        DateOnly[] wanted = [.. days.Intersect(droppedDates.Select(it => it.Day))];
+        if (wanted.Length == 0)
         {
-            if (await Find(journal, day, cancellation) is { } found)
-            {
-                dropped = dropped.Add(found);
-            }
+            return [];
         }
 
-        return dropped;
+        Dictionary<DateOnly, RestorableDay?> found = [];
+        var before = Activity.None;
+        await foreach (var (_, after) in journal.ReadHistory(cancellation))
+        {
+            foreach (var day in wanted.Where(it => LosesDay(before, after, it)))
+            {
+                var hasFewerDays = after.Schedule.MeetingDays.Length < before.Schedule.MeetingDays.Length;
+                found[day] = hasFewerDays ? ReadDay(before, current, day) : null;
+            }
+
+            before = after;
+        }
+
+        return [.. found.Values.OfType<RestorableDay>()];
     }
+
+    private static bool LosesDay(Activity before, Activity after, DateOnly day) =>
+        !ReferenceEquals(before.Facts, after.Facts) && MeetsOn(before, day) && !MeetsOn(after, day);
 
     private static bool MeetsOn(Activity activity, DateOnly day) =>
         activity.Facts is not null && activity.Schedule.MeetingDays.Any(it => it.Day == day);
