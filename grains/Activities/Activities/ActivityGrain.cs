@@ -3,6 +3,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
 using NetworkBackend.Centres;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Removals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Activities;
@@ -22,6 +23,7 @@ internal sealed partial class ActivityGrain(
     AgendaSourcesCopy agenda,
     FollowUpRows followUps,
     MailAvailability mail,
+    LastRestore lastRestore,
     TimeProvider clock
 ) : ScheduledGrain<Activity, ActivityEvent>(journal, clock), IActivityGrain
 {

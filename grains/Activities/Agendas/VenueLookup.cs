@@ -24,8 +24,9 @@ internal sealed record VenueLookup(
             return this with { FindCentre = it => it == change.Centre ? facts?.AsCentreWithHours() : FindCentre(it) };
         }
 
-        // A price whose earlier amounts are unknown has not risen.
-        var price = change.Before?.Price is null ? null : facts?.Price;
+        // A price that was unknown, or that only members saw, must not be taken for free.
+        var hasRisen = change.Before?.Price is { } earlier && PriceComparison.IsHigher(earlier, change.After?.Price);
+        var price = hasRisen ? facts?.Price : null;
         var shown = facts is { IsForMembers: false } ? (facts with { Price = price }).AsOffering(offering) : null;
         return this with { FindOffering = it => it.Profile.Offering == offering ? shown : FindOffering(it) };
     }

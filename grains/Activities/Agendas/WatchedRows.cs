@@ -119,12 +119,15 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         store.Write([.. rows.Select(UpsertStatement)], clock.Now(), cancellation);
 
     /// <summary>The unfinished activities that a change may touch. Each decides for itself whether it does.</summary>
-    public Task<ImmutableArray<ActivityId>> FindAffectedActivities(WatchedChange change, CancellationToken cancellation)
+    public async Task<ImmutableArray<ActivityId>> FindAffectedActivities(
+        WatchedChange change,
+        CancellationToken cancellation
+    )
     {
         var (kind, value) = change.Offering is { } offering
             ? ("any.offering", offering.Value)
             : ("any.party", change.Centre.Value);
-        return readModel.Query(
+        var coming = await readModel.Query(
             $"""
             SELECT DISTINCT a.id AS id FROM activity_label l JOIN activity_row a ON a.id = l.activity
             WHERE l.kind IN ({kind}, {ActivityRows.HouseLabel}) AND l.value = {value}
@@ -133,6 +136,7 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
             row => new ActivityId(row.Text("id")),
             cancellation
         );
+        return change.Offering is { } id ? [.. coming.Union(await FindWithDaysToReturn(id, cancellation))] : coming;
     }
 
     /// <summary>The same for offerings, which follow only a centre that moves.</summary>
@@ -155,6 +159,27 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
             row => new OfferingId(row.Text("id")),
             cancellation
         );
+    }
+
+    /// <summary>A course whose remaining days were cancelled with its offering has its end in the past.</summary>
+    private async Task<IEnumerable<ActivityId>> FindWithDaysToReturn(
+        OfferingId offering,
+        CancellationToken cancellation
+    )
+    {
+        var rows = await readModel.Query(
+            $"""
+            SELECT a.id AS id, a.doubts AS doubts FROM activity_label l JOIN activity_row a ON a.id = l.activity
+            WHERE l.kind = 'any.offering' AND l.value = {offering.Value} AND a.doubts IS NOT NULL
+            """,
+            row => (Id: new ActivityId(row.Text("id")), Doubts: JournalJson.Read<ActivityDoubts>(row.Text("doubts"))),
+            cancellation
+        );
+        var now = clock.Now();
+        return from row in rows
+            let cancelledDays = row.Doubts.CancelledWithOffering ?? []
+            where cancelledDays.Any(it => it.Ends > now)
+            select row.Id;
     }
 
     private static (PropagatedSnapshot Row, bool IsNew) ReadNameRow(IRow row)

@@ -10,8 +10,8 @@ internal static class ExternalProgrammeApiRules
             """
             Send every item as often as you like, without `If-Match` or `Idempotency-Key`. The `externalId` belongs to
             the owner, so it also holds with another API key. It has up to 500 characters, and letter case counts.
-            Percent-encode it, also its slashes. Only the owner's editors can read it. Erasing an item's texts erases it
-            too: the item then leaves your list, but `PUT` and `DELETE` still find it.
+            Percent-encode it, also its slashes. Only the owner's editors can read it. An item's `POST …/redactions`
+            erases it too: the item then leaves your list, but `PUT` and `DELETE` still find it.
 
             **A field changes only when you have changed it since your last `PUT`.** An omitted field changes nothing,
             and an empty string or list removes its value.

@@ -242,7 +242,11 @@ internal sealed partial class ActivityGrain : IActivityEditing
             // An erasure since the history was read may have removed the days' words.
             var restorable = activity.RedactionCount == stored.RedactionCount ? dropped : [];
             var now = Clock.Now();
-            return activity.OnVenueOrOfferingChanged(change, venues, now, new(change, reason, restorable, now));
+            OfferingFollower follower = new(change, reason, restorable, now)
+            {
+                IsDuringRestore = lastRestore.IsUnfinished,
+            };
+            return activity.OnVenueOrOfferingChanged(change, venues, now, follower);
         }
     }
 
@@ -276,7 +280,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
 
         var (context, checks) = await LoadEditContext(command.By, change, storedProfile, cancellation);
         var outcome = change.ErasesEarlier
-            ? await EraseEarlierTexts(command, checks, Decide, ErasedTexts.AfterCorrection, cancellation, extras.Texts)
+            ? await EraseEarlierTexts(command, checks, Decide, ErasedTexts.AfterCorrection, extras, cancellation)
             : await DispatchOutboxAndBuildView(
                 await RecordWithCommandChecks(command, checks, Decide, extras, cancellation),
                 command.By,

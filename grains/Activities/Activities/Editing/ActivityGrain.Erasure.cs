@@ -17,16 +17,21 @@ internal sealed partial class ActivityGrain : IActivityErasure
             await LoadOrganiserCommandChecks(command.By, [], cancellation),
             it => it.AuthoriseRedaction(command.By, reason),
             reason,
+            AppendExtras.None with
+            {
+                ExtraStatements = [ExternalItems.EraseStatement(IdText)],
+            },
             cancellation
         );
 
+    /// <param name="additions">Its texts and statements are written in the same transaction.</param>
     private async Task<Outcome<ActivityView>> EraseEarlierTexts(
         Command command,
         OrganiserCommandChecks checks,
         Func<Activity, Decision<ActivityEvent>> decide,
         string reason,
-        CancellationToken cancellation,
-        params ImmutableArray<StoredText> newTexts
+        AppendExtras additions,
+        CancellationToken cancellation
     )
     {
         var outcome = await RecordAndErase(
@@ -53,7 +58,7 @@ internal sealed partial class ActivityGrain : IActivityErasure
             var after = before.With(events);
             var earlier = reasons.Union(messages).Where(it => it != after.ReasonHash);
             var loose = await store.ReadTexts(Journal.Stream, [.. earlier], cancellation);
-            var extras = ErasedTexts.ErasureAppendExtras(Journal.Stream, replaced) with { Texts = newTexts };
+            var extras = ErasedTexts.ErasureAppendExtras(Journal.Stream, replaced) with { Texts = additions.Texts };
 
             // Earlier releases erased descriptions and left them in the announcement, so that is always looked at.
             var hasNothingToErase =
@@ -72,7 +77,7 @@ internal sealed partial class ActivityGrain : IActivityErasure
                     .. extras.ExtraStatements,
                     .. loose.Keys.Select(DeleteUnlessQueued),
                     .. pictures,
-                    ExternalItems.EraseStatement(IdText),
+                    .. additions.ExtraStatements,
                 ],
             };
             ActivityRedacted redacted = new(replaced, reason)

@@ -14,32 +14,17 @@ internal sealed class OfferingDateChanges(WeeklyTimes before, WeeklyTimes after,
     /// <summary>The same date afterwards, which may be at another time of its week; null if it is gone.</summary>
     public ActivityDay? FindSuccessor(ActivityDay date)
     {
-        var monday = date.Day.AddDays(-(((int)date.Day.DayOfWeek + DaysOfWeek - 1) % DaysOfWeek));
-        var week = Enumerable.Range(0, DaysOfWeek).Select(monday.AddDays).ToArray();
-        var lost = week.SelectMany(day => ComingDatesOn(before, day).Except(ComingDatesOn(after, day))).ToList();
-        var gained = week.SelectMany(GainedOn).ToList();
-        if (!lost.Contains(date))
+        if (HasPassed(date) || !LostOn(date.Day).Contains(date))
         {
             return date;
         }
 
-        var gainedOnSameDay = gained.FindAll(it => it.Day == date.Day);
-        if (gainedOnSameDay.Count > 0)
-        {
-            var lostOnSameDay = lost.FindAll(it => it.Day == date.Day);
-            return PairInOrder(date, lostOnSameDay, gainedOnSameDay)
-                ?? PairByDistance(date, lostOnSameDay, gainedOnSameDay);
-        }
-
-        var retimedDays = lost.Select(it => it.Day).Intersect(gained.Select(it => it.Day)).ToHashSet();
-        lost.RemoveAll(it => retimedDays.Contains(it.Day));
-        gained.RemoveAll(it => retimedDays.Contains(it.Day));
-        return PairInOrder(date, lost, gained);
+        return PairWithinWeek(date) is { } successor && !HasPassed(successor) ? successor : null;
     }
 
     /// <summary>The date that the change brings back on the day of one that was lost earlier; null for none.</summary>
     public ActivityDay? FindReturned(ActivityDay lost) =>
-        FindNearestDate(after, lost) is { } date && GainedOn(lost.Day).Contains(date) ? date : null;
+        FindNearestDate(after, lost) is { } date && !HasPassed(date) && GainedOn(lost.Day).Contains(date) ? date : null;
 
     /// <summary>With more or fewer dates than before, nobody can tell which is which.</summary>
     private static ActivityDay? PairInOrder(ActivityDay date, List<ActivityDay> lost, List<ActivityDay> gained) =>
@@ -60,9 +45,40 @@ internal sealed class OfferingDateChanges(WeeklyTimes before, WeeklyTimes after,
         return new(day, starts, ends);
     }
 
-    private IEnumerable<ActivityDay> GainedOn(DateOnly day) =>
-        ComingDatesOn(after, day).Except(ComingDatesOn(before, day));
+    private static IEnumerable<ActivityDay> DatesOn(WeeklyTimes times, DateOnly day) =>
+        times.ScheduleOn(day).Times.Select(it => DateOf(day, it));
 
-    private IEnumerable<ActivityDay> ComingDatesOn(WeeklyTimes times, DateOnly day) =>
-        times.ScheduleOn(day).Times.Select(it => DateOf(day, it)).Where(it => it.Ends > now);
+    /// <summary>Dates that have passed count too, so that the pairs do not depend on the hour of the change.</summary>
+    private ActivityDay? PairWithinWeek(ActivityDay date)
+    {
+        var gainedOnSameDay = GainedOn(date.Day).ToList();
+        if (gainedOnSameDay.Count > 0)
+        {
+            var lostOnSameDay = LostOn(date.Day).ToList();
+            return PairInOrder(date, lostOnSameDay, gainedOnSameDay)
+                ?? PairByDistance(date, lostOnSameDay, gainedOnSameDay);
+        }
+
+        var monday = date.Day.AddDays(-(((int)date.Day.DayOfWeek + DaysOfWeek - 1) % DaysOfWeek));
+        var week = Enumerable.Range(0, DaysOfWeek).Select(monday.AddDays);
+        var otherDays = week.Where(it => !IsRetimed(it)).ToArray();
+        var lost = otherDays.SelectMany(LostOn).ToList();
+        var gained = otherDays.SelectMany(GainedOn).ToList();
+        if (lost.Count != gained.Count)
+        {
+            // New times that apply from today leave the week's earlier days as they were.
+            lost.RemoveAll(HasPassed);
+            gained.RemoveAll(HasPassed);
+        }
+
+        return PairInOrder(date, lost, gained);
+    }
+
+    private bool HasPassed(ActivityDay date) => date.Ends <= now;
+
+    private bool IsRetimed(DateOnly day) => LostOn(day).Any() && GainedOn(day).Any();
+
+    private IEnumerable<ActivityDay> LostOn(DateOnly day) => DatesOn(before, day).Except(DatesOn(after, day));
+
+    private IEnumerable<ActivityDay> GainedOn(DateOnly day) => DatesOn(after, day).Except(DatesOn(before, day));
 }

@@ -20,6 +20,12 @@ internal sealed class OfferingFollower(
         now
     );
 
+    /// <summary>
+    /// True while a restore is completed. It has repeated the activity's own cancellations, and its e-mails are dropped.
+    /// Staff may have kept what is left, so that is only put in doubt.
+    /// </summary>
+    public bool IsDuringRestore { get; init; }
+
     public ImmutableArray<ActivityEvent> Decide(Activity activity)
     {
         var isLinked = change.Offering is not null && activity.Facts?.Profile.Offering == change.Offering;
@@ -28,29 +34,40 @@ internal sealed class OfferingFollower(
             return [];
         }
 
-        var lostEarlier = (activity.ScheduleDoubts.CancelledWithOffering ?? [])
-            .Select(it => new ActivityDay(it.Day, it.Starts, it.Ends))
-            .ToDictionary(it => it.Day);
-        var events = RestoreReturnedDays(activity, lostEarlier);
-        var restored = activity.With(events);
-        if (restored.HaltState != ActivityHaltState.None)
-        {
-            return [];
-        }
-
-        FollowedDay[] days = [.. FollowComingDays(restored, lostEarlier)];
-        FollowedDay[] lost = [.. days.Where(it => it.NewTimes(now) is null && CanCancel(restored, it))];
-        FollowedDay[] moved = [.. days.Where(it => it.NewTimes(now) is { } times && times != it.Day)];
-        events = events.AddRange(Cancel(restored, lost));
-        events = events.AddRange(MoveOrCancel(activity.With(events), moved));
-        var dates = days.Select(it => it.From).UnionBy(lostEarlier.Values, it => it.Day);
-        return AttributeToOffering(events, StillCancelled(activity.With(events), dates, moved));
+        var events = Follow(activity);
+        return IsDuringRestore && !events.IsEmpty ? activity.MarkScheduleLost(now).Events : events;
     }
 
     private static ImmutableArray<ActivityEvent> EventsUnlessRefused(Decision<ActivityEvent> decision) =>
         decision.Refusal is null ? decision.Events : [];
 
     private static Moment ToMoment(DateTimeOffset instant) => new(instant, Local: null);
+
+    private ImmutableArray<ActivityEvent> Follow(Activity activity)
+    {
+        var lostEarlier = (activity.ScheduleDoubts.CancelledWithOffering ?? [])
+            .Select(it => new ActivityDay(it.Day, it.Starts, it.Ends))
+            .ToDictionary(it => it.Day);
+        var restorations = RestoreReturnedDays(activity, lostEarlier);
+        var restored = activity.With(restorations);
+        if (restored.HaltState != ActivityHaltState.None)
+        {
+            return [];
+        }
+
+        FollowedDay[] days = [.. FollowComingDays(restored, lostEarlier)];
+        FollowedDay[] lost = [.. days.Where(it => IsLost(restored, it))];
+        var cancellations = Cancel(restored, lost);
+        var withoutLostDays = restored.With(cancellations);
+
+        FollowedDay[] moved = [.. days.Where(HasOtherTimes)];
+        var moves = MoveOrCancel(withoutLostDays, moved);
+        var followed = withoutLostDays.With(moves);
+
+        var dates = days.Select(it => it.From).UnionBy(lostEarlier.Values, it => it.Day);
+        var stillCancelled = StillCancelled(followed, dates, moved);
+        return AttributeToOffering([.. restorations, .. cancellations, .. moves], stillCancelled);
+    }
 
     /// <summary>What staff have cancelled themselves stays cancelled.</summary>
     private ImmutableArray<ActivityEvent> RestoreReturnedDays(
@@ -62,17 +79,31 @@ internal sealed class OfferingFollower(
             .Values.Where(it => _dates.FindReturned(it) is not null)
             .Select(it => it.Day)
             .ToHashSet();
-        var days = activity.Schedule.MeetingDays.Select(it => it.Day).ToArray();
         var isHalted = activity.HaltState != ActivityHaltState.None;
-        if (returned.Count == 0 || (isHalted && !days.All(lostEarlier.ContainsKey)))
+        var isCancelledWithOffering =
+            activity.HaltState == ActivityHaltState.Cancelled
+            && activity.Schedule.MeetingDays.All(it => lostEarlier.ContainsKey(it.Day));
+        if (returned.Count == 0 || (isHalted && !isCancelledWithOffering))
         {
             return [];
         }
 
-        var events = isHalted ? Restore(activity, days, dropped: []) : [];
+        var events = isHalted ? ResumeWithoutMissedDays(activity) : [];
         var dropped = droppedDays.RemoveAll(it => it.Day.Starts <= now || !returned.Any(it.Day.IsOn));
         var droppedDates = returned.Where(day => dropped.Any(it => it.Day.IsOn(day)));
         return events.AddRange(Restore(activity.With(events), droppedDates, dropped));
+    }
+
+    /// <summary>The days that began while it was cancelled were never held.</summary>
+    private ImmutableArray<ActivityEvent> ResumeWithoutMissedDays(Activity activity)
+    {
+        var missed = activity.Schedule.MeetingDays.Where(it => it.Starts <= now);
+        var shape = ChangeWithReason(activity.UnansweredChoiceRule) with
+        {
+            To = Enum.Parse<ActivityShape>(activity.Format.ToString()),
+            Days = [.. missed.Select(it => new DayMove(it.Day, Starts: null))],
+        };
+        return EventsUnlessRefused(activity.Reshape(Caller.System, basedOn: null, shape, reason.Hash, now));
     }
 
     private ImmutableArray<ActivityEvent> Restore(
@@ -99,8 +130,11 @@ internal sealed class OfferingFollower(
         }
     }
 
-    /// <summary>False if people have arrived for it.</summary>
-    private bool CanCancel(Activity activity, FollowedDay day) => !Cancel(activity, [day]).IsEmpty;
+    /// <summary>A day for which people have arrived cannot be cancelled.</summary>
+    private bool IsLost(Activity activity, FollowedDay day) =>
+        day.NewTimes(now) is null && !Cancel(activity, [day]).IsEmpty;
+
+    private bool HasOtherTimes(FollowedDay day) => day.NewTimes(now) is { } times && times != day.Day;
 
     private ImmutableArray<ActivityEvent> Cancel(Activity activity, FollowedDay[] days)
     {
@@ -132,27 +166,8 @@ internal sealed class OfferingFollower(
             return Decision.AlreadySo;
         }
 
-        ImmutableArray<DayMove> moves =
-        [
-            .. from day in days
-            let times = day.NewTimes(now)!.Value
-            select new DayMove(day.Day.Day, ToMoment(times.Starts))
-            {
-                Ends = keepsLength ? null : ToMoment(times.Ends),
-            },
-        ];
-        ShapeChange shape = new(
-            To: default,
-            Physical: null,
-            Digital: null,
-            Starts: null,
-            Ends: null,
-            Unanswered.Keep,
-            reason.Body
-        )
-        {
-            KeepsFormat = true,
-        };
+        ImmutableArray<DayMove> moves = [.. days.Select(it => ToDayMove(it, keepsLength))];
+        var shape = ChangeWithReason(Unanswered.Keep) with { KeepsFormat = true };
         if (activity.Schedule.MeetingDays.Length > 1)
         {
             shape = shape with { Days = moves };
@@ -166,6 +181,15 @@ internal sealed class OfferingFollower(
 
         return activity.Reshape(Caller.System, basedOn: null, shape, reason.Hash, now);
     }
+
+    private DayMove ToDayMove(FollowedDay day, bool keepsLength)
+    {
+        var times = day.NewTimes(now)!.Value;
+        return new(day.Day.Day, ToMoment(times.Starts)) { Ends = keepsLength ? null : ToMoment(times.Ends) };
+    }
+
+    private ShapeChange ChangeWithReason(Unanswered unanswered) =>
+        new(To: default, Physical: null, Digital: null, Starts: null, Ends: null, unanswered, reason.Body);
 
     /// <summary>The coming dates for which the activity has no day afterwards, but for those that have moved.</summary>
     private ImmutableArray<DroppedDate> StillCancelled(

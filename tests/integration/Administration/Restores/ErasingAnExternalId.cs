@@ -35,6 +35,8 @@ public class ErasingAnExternalId
         var offering = (await server.Do("PUT", groupPath, group)).Text("id");
         var activity = (await server.Do("PUT", eveningPath, evening)).Text("id");
         await server.Do("DELETE", groupPath);
+        await server.Do("PATCH", $"/v1/activities/{activity}", new { title = "Musikkquiz", eraseEarlier = true });
+        Assert.Single((await server.Gateway.Operator.Get($"/v1/external-activities/{owner}?all=true")).Items);
         Assert.NotEmpty(await FindName());
         await server.BackUp();
 

@@ -105,6 +105,54 @@ public class FollowingAnOffering
         Assert.Equal("15 18-20, 29 18-20", Describe(Follow(paused, WeeklyTimes.None, Without(22))));
     }
 
+    [Theory, InlineData(15, "22 18-20, 29 18-20"), InlineData(22, "29 18-20"), InlineData(29, Cancelled)]
+    public void a_course_that_was_paused_before_its_start_returns_without_the_missed_days(int today, string expected)
+    {
+        var paused = Follow(WithSeat("15 18-20", "22 18-20", "29 18-20"), tuesdays, WeeklyTimes.None);
+
+        var decision = Decide(paused, Facts(WeeklyTimes.None), Facts(tuesdays), At(today, 21));
+
+        Assert.Equal(expected, Describe(paused.After(decision)));
+        Assert.Equal(expected != Cancelled, decision.Events.OfType<ParticipantsNotified>().Any());
+    }
+
+    [Theory]
+    [InlineData(13, false), InlineData(14, false), InlineData(15, false), InlineData(16, false)]
+    [InlineData(14, true), InlineData(15, true), InlineData(16, true)]
+    public void the_second_date_of_a_week_has_the_same_successor_on_any_night(int today, bool keepsEarlierDays)
+    {
+        var before = Week("Mon 18-20,Thu 18-20");
+        var wanted = Week("Tue 18-20,Fri 18-20");
+        var after = keepsEarlierDays ? WeeklyChanges.ChangeFrom(before, wanted, Day(today)) : wanted;
+        var thursday = WithSeat("17 18-20");
+
+        var decision = Decide(thursday, Facts(before), Facts(after), At(today, 22));
+
+        Assert.Equal("18 18-20", Describe(thursday.After(decision)));
+    }
+
+    [Fact]
+    public void a_restore_puts_the_day_in_doubt_instead_of_cancelling_it()
+    {
+        WatchedChange change = new(Sagatun, group, Facts(tuesdays), Facts(Without(15)));
+        OfferingFollower follower = new(change, StoredTextFactory.FromBody("Endret"), droppedDays: [], Noon)
+        {
+            IsDuringRestore = true,
+        };
+
+        Assert.IsType<ScheduleLost>(Assert.Single(follower.Decide(evening)));
+    }
+
+    [Theory, InlineData("50 kr", false), InlineData("80 kr", true)]
+    public void an_offering_that_becomes_public_notifies_only_of_a_real_rise(string price, bool notifies)
+    {
+        var before = Facts(tuesdays) with { Price = "50 kr", IsForMembers = true };
+
+        var decision = Decide(evening, before, Facts(tuesdays) with { Price = price });
+
+        Assert.Equal(notifies, decision.Events.OfType<ParticipantsNotified>().Any());
+    }
+
     [Fact]
     public void a_day_that_has_begun_stays_when_the_offering_ends() =>
         Assert.Empty(Decide(evening, Facts(tuesdays), Facts(WeeklyTimes.None), At(15, 19)).Events);
