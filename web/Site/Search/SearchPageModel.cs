@@ -1,5 +1,4 @@
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Places;
 using NetworkBackend.SiteSearch;
 using NetworkBackend.Web.Layout;
 
@@ -23,13 +22,17 @@ public sealed record SearchPageModel(PageQuery Query, SiteAnswer Answer, Immutab
     public bool ShowsViolenceLines =>
         Answer.IsAboutViolence || Help.Any(it => TelephoneNumber.ToDiallable(it.Target) is "116006" or "116111");
 
-    /// <summary>True if nothing near has the one word that she typed. A whole sentence may describe danger.</summary>
+    /// <summary>True if no offering or activity has the one word that she typed. A whole sentence may describe danger.</summary>
     public bool IsWordMissingNearby =>
         Answer.Words is not ""
         && !Answer.TextWithoutPlace.Any(char.IsWhiteSpace)
         && !IsCrisis
         && !ShowsViolenceLines
-        && !Answer.LocalHits.Any(it => it.Distance <= PlaceLocator.Reach);
+        && !Query.IsLiteral
+        && Answer.LocalHits.IsEmpty;
+
+    /// <summary>The centres that stand at the top of the page, and are not repeated below.</summary>
+    public ImmutableArray<Door> FirstCentres => AreCentresFirst ? Surroundings?.DoorsToVisit ?? [] : [];
 
     /// <summary>True in a crisis, and for a question with only words of asking, such as "jeg trenger noen".</summary>
     public bool AreCentresFirst => IsCrisis || Answer is { Words: "", Agenda: [], Place: null };

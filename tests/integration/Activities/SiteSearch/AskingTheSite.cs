@@ -193,7 +193,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
     public async Task every_question_gets_the_same_card_first_and_is_never_told_that_nothing_fits(DatabaseKind kind)
     {
         var site = await sites.On(kind);
-        string[] questions = ["", "***", "yoga", "selvmord hamar", "tauet henger klart", "yoga bergen", "engstelig"];
+        string[] questions = ["", "***", "yoga", "selvmord hamar", "tauet henger klart", "kurs bergen", "engstelig"];
         foreach (var question in questions)
         {
             var page = await site.Ask(question);
@@ -206,17 +206,34 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_crisis_lists_no_centre_twice(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+
+        var page = await site.Ask("selvmord hamar");
+
+        var centres = page.QuerySelectorAll(".snow a[href^='/sentre/']").Select(it => it.GetAttribute("href")).ToList();
+        Assert.NotEmpty(centres);
+        Assert.Equal(centres.Distinct(), centres);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_surroundings_name_a_missing_word_but_no_sentence_or_word_of_danger(DatabaseKind kind)
     {
         const string Sentence = ".around h2 + p";
         var site = await sites.On(kind);
-        foreach (var question in new[] { "lesesirkel bergen", "padel bergen" })
-        {
-            var sentence = Assert.Single(TextsIn(await site.Ask(question), Sentence));
-            Assert.Contains("kan hete noe annet", sentence, StringComparison.Ordinal);
-        }
+        var sentence = Assert.Single(TextsIn(await site.Ask("padel bergen"), Sentence));
+        Assert.Contains("kan hete noe annet", sentence, StringComparison.Ordinal);
 
-        string[] others = ["bergen", "yoga bergen", "selvmord bergen", "vold bergen", "tauet henger klart bergen"];
+        string[] others =
+        [
+            "bergen",
+            "yoga bergen",
+            "lesesirkel bergen",
+            "selvmord bergen",
+            "vold bergen",
+            "tauet henger klart bergen",
+        ];
         foreach (var question in others)
         {
             Assert.Empty(TextsIn(await site.Ask(question), Sentence));
