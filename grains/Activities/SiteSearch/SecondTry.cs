@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using NetworkBackend.OpenDoors.HelpWords;
 using NetworkBackend.Places;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Shared.Search.Words;
@@ -19,11 +20,12 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, Asked
     private const int MinWordLength = 4;
     private const int MaxWordLength = 40;
 
-    /// <summary>They are corrections also if no title has them.</summary>
-    private static readonly FrozenSet<string> wordsOfNeeds = Need
+    /// <summary>The words of needs and of crises. They are never corrected, and are corrections also if no title has them.</summary>
+    private static readonly FrozenSet<string> knownWords = Need
         .All.SelectMany(it => it.Written)
         .Where(it => it is { Words: [_], IsPrefix: false })
         .Select(it => it.Words[0])
+        .Concat(DefaultHelpWords.Crisis.Words.Where(it => it.All(char.IsLetter)))
         .ToFrozenSet(StringComparer.Ordinal);
 
     /// <summary>Null if a word has no replacement, or if there is none to replace.</summary>
@@ -82,7 +84,8 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, Asked
         CancellationToken cancellation
     )
     {
-        var isSpeltRight = needs.Includes(word) || Lexicon.CanonicalWordsByForm.ContainsKey(word.Key);
+        var isSpeltRight =
+            needs.Includes(word) || knownWords.Contains(word.Key) || Lexicon.CanonicalWordsByForm.ContainsKey(word.Key);
         if (question.Place is null && !isSpeltRight && GuessTown(word) is { } town)
         {
             return question.WithPlace(town);
@@ -108,16 +111,16 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, Asked
     private async Task<string?> CorrectOneLetter(string word, CancellationToken cancellation)
     {
         var titleWords = await titles.ReadWords(cancellation);
-        var corrections = wordsOfNeeds
+        var corrections = knownWords
             .Concat(titleWords)
             .Where(it => EditDistance.IsAtMostOne(word, it) && !WordForms.IsStopWord(it))
             .Distinct()
-            .OrderByDescending(wordsOfNeeds.Contains)
+            .OrderByDescending(knownWords.Contains)
             .ThenByDescending(it => it.Length)
             .ThenBy(it => it, StringComparer.Ordinal);
         foreach (var correction in corrections.Take(MaxCorrections))
         {
-            var match = wordsOfNeeds.Contains(correction)
+            var match = knownWords.Contains(correction)
                 ? ParsedQuestion.MatchAll(correction)
                 : TitleVocabulary.MatchTitlesWith(correction);
             if (await scope.HasMatch(match, cancellation))
