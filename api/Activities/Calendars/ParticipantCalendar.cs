@@ -30,8 +30,9 @@ internal sealed record ParticipantCalendar(string? Code, Problem? Problem)
             "The code in the calendar address on a participant's private page. Her dates are cancelled while she has no place."
         );
 
-    /// <summary>Past days are cancelled too, or the calendar would tell to which of them she came.</summary>
+    /// <summary>Cancels a date unless she has a seat.</summary>
     /// <remarks>
+    /// <para>Past days are cancelled too, or the calendar would tell to which of them she came.</para>
     /// <para>An address that has ended keeps the public dates, as tentative.</para>
     /// <para>Rejected alternative: An error or no dates. After an error, her calendar would go on showing a date that
     /// has moved. Without dates, her appointment would vanish when staff correct her telephone number.</para>

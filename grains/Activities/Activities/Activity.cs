@@ -586,10 +586,14 @@ internal sealed partial record Activity
             },
             CallUndone undone => this with { Messages = Messages.WithUntold(undone.Registration, undone.Messages) },
             RegistrantsForgotten => this with { AreRegistrantsForgotten = true, Messages = SentMessages.None },
-            PrivateLinkReplaced replaced when Seats.FindRegistration(replaced.Registration) is { } seat => this with
-            {
-                Seats = Seats.WithRegistration(seat with { LinksReplacedAt = replaced.At }),
-            },
+
+            // The calendar of somebody who has left keeps its address, so that her dates stay cancelled.
+            PrivateLinkReplaced replaced
+                when Seats.FindRegistration(replaced.Registration) is { State: not RegistrationState.Cancelled } seat =>
+                this with
+                {
+                    Seats = Seats.WithRegistration(seat with { LinksReplacedAt = replaced.At }),
+                },
             DoorLinkMade made => this with { DoorLinkKey = made.Key },
             DoorLinkWithdrawn => this with { DoorLinkKey = null },
             _ => this,

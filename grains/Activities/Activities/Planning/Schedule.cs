@@ -175,7 +175,7 @@ internal sealed record Schedule(
         var starts = History?.FormerStarts ?? [];
         if (Facts.Profile.Access == OfferingAccess.WalkIn && MovesStart(times, meetings))
         {
-            starts = starts.Add(MeetingDays[0].Starts);
+            starts = starts.AddRange(MeetingDays.Select(it => it.Starts));
         }
 
         var days = meetings.Select(it => it.Day).ToHashSet();

@@ -33,7 +33,8 @@ internal sealed partial class ActivityGrain : IActivityPrivateLinks
     public async Task<CalendarSeat> ReadCalendarSeat(string code, CancellationToken cancellation)
     {
         var seats = (await LoadCurrent(cancellation))?.State.Seats;
-        return seats?.All.Values.FirstOrDefault(it => registrants.LinkCodes.CalendarCode(it) == code) switch
+        var registration = seats?.All.Values.FirstOrDefault(it => registrants.LinkCodes.CalendarCode(it) == code);
+        return registration switch
         {
             null => CalendarSeat.Unknown,
             { IsShownAsSeated: true } => CalendarSeat.Seated,

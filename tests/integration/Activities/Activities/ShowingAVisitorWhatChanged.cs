@@ -130,6 +130,19 @@ public class ShowingAVisitorWhatChanged(RunningGateway gateway)
         Assert.Contains("STATUS:CANCELLED", await Read(current), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task her_dates_stay_cancelled_when_she_replaces_her_link_after_leaving()
+    {
+        var (_, _, path) = await RegisteringByName.Open(gateway, 5);
+        using var liv = await gateway.SignUp(path, "Liv", "912 34 567");
+        var calendar = CalendarOf(liv);
+        await liv.Press("Meld meg av");
+
+        await liv.Press("Lag ny lenke");
+
+        Assert.Contains("STATUS:CANCELLED", await Read(calendar), StringComparison.Ordinal);
+    }
+
     [Theory, InlineData("liv HANSEN", true), InlineData("Ola Hansen", false)]
     public async Task only_the_mailbox_learns_of_a_second_sign_up_with_the_same_name(string name, bool isSaid)
     {
@@ -188,6 +201,44 @@ public class ShowingAVisitorWhatChanged(RunningGateway gateway)
             using var week = await gateway.Visit($"/tilbud?senter={owner}&uke={monday}");
             return [.. week.Page.QuerySelectorAll(".days li b").Select(it => it.TextContent)];
         }
+    }
+
+    [Fact]
+    public async Task a_moved_drop_in_of_two_days_leaves_a_line_on_both()
+    {
+        var owner = await gateway.CreateCentre();
+        var dropIn = new
+        {
+            owner,
+            kind = "gathering",
+            title = "Åpen helg",
+            format = "physical",
+            access = "walk-in",
+            starts = "2099-01-10T12:00",
+            ends = "2099-01-11T15:00",
+            programme = new[] { Session("2099-01-10"), Session("2099-01-11") },
+            publish = true,
+        };
+        var id = (await gateway.Operator.Post("/v1/activities", dropIn).IsStatus(201)).Text("id");
+
+        var move = new
+        {
+            starts = "2099-01-17T12:00",
+            ends = "2099-01-18T15:00",
+            programme = new[] { Session("2099-01-17"), Session("2099-01-18") },
+        };
+        await gateway.Operator.Patch($"/v1/activities/{id}", move, IfMatch.Any).IsStatus(200);
+
+        using var week = await gateway.Visit($"/tilbud?senter={owner}&uke=2099-01-05");
+        Assert.Equal(2, week.Page.QuerySelectorAll(".days li b").Length);
+
+        static object Session(string day) =>
+            new
+            {
+                title = "Åpent hus",
+                starts = $"{day}T12:00",
+                ends = $"{day}T15:00",
+            };
     }
 
     private static string CalendarOf(Visitor participant) =>
