@@ -65,9 +65,10 @@ public class PastingRandomLists(RunningGateway gateway)
         var firstWeek = _random.Next(Weeks);
         var ended = _list.Count > 4 ? PickGroup() : null;
         _list.Remove(ended ?? "");
+        var hasNewTimes = false;
         foreach (var title in _list.Keys.Where(_ => _random.Next(2) == 0).ToArray())
         {
-            ChangeGroup(title, firstWeek);
+            hasNewTimes |= ChangeGroup(title, firstWeek);
         }
 
         ChangeGroup($"Gruppe {++_groupsMade:000}", firstWeek: 0);
@@ -84,28 +85,31 @@ public class PastingRandomLists(RunningGateway gateway)
             _expectedNotices.Keys.ToList().ForEach(it => _expectedNotices[it]++);
         }
 
-        var asksForDay = desk.Editor.Page.QuerySelector("[name=gjelder-fra]") is not null;
-        await desk.Save(asksForDay ? [("gjelder-fra", Day(7 * firstWeek))] : []);
+        // Without new times, another day would correct the last change.
+        await desk.Save(hasNewTimes ? [("gjelder-fra", Day(7 * firstWeek))] : []);
         foreach (var (title, slot) in _list)
         {
             Assert.Equal($"{slot.Price} kr", (await desk.Group(title)).Text("price"));
         }
     }
 
-    private void ChangeGroup(string title, int firstWeek)
+    /// <returns>True if the group has another day or hour than before.</returns>
+    private bool ChangeGroup(string title, int firstWeek)
     {
         Slot slot = new(_random.Next(weekdays.Length), _random.Next(10, 14), _random.Next(1, 9) * 10);
         var before = _list.GetValueOrDefault(title);
         _list[title] = slot;
         if ((before?.Day, before?.Hour) == (slot.Day, slot.Hour))
         {
-            return;
+            return false;
         }
 
         for (var week = firstWeek; week < Weeks; week++)
         {
             _expected[(title, week)] = slot;
         }
+
+        return true;
     }
 
     private async Task CancelADate(ListDesk desk)
