@@ -54,6 +54,7 @@ internal sealed partial class SqliteSearchIndexMerger(
         await start.WhenReady.WaitAsync(stoppingToken);
         for (var delay = firstDelay; ; delay = interval)
         {
+            // SQLite does not signal a new segment, so this looks by the clock. It ends with the server.
             await Task.Delay(delay, clock, stoppingToken);
             try
             {

@@ -36,6 +36,8 @@ internal sealed class ProcessorClock(int server, int postmaster)
         do
         {
             before = ReadProcess(server);
+
+            // Another process does not signal that it is idle, so its clock is sampled, for maxWait at most.
             await Task.Delay(1);
         } while (ReadProcess(server) - before > MaxIdleMilliseconds && Stopwatch.GetElapsedTime(began) < maxWait);
     }
