@@ -4,7 +4,6 @@ namespace NetworkBackend.Places;
 
 /// <summary>Where a selection looks: around some places, and in some counties. Pure.</summary>
 /// <param name="AroundPlaces">Places, each with all that is within reach of it.</param>
-/// <param name="InCounties">Counties.</param>
 internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, ImmutableArray<string> InCounties)
 {
     private const StringSplitOptions Trimmed = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;

@@ -162,7 +162,6 @@ internal sealed record Manifest(
 /// <summary>The state of an event log.</summary>
 /// <param name="Schema">The number of the last schema migration.</param>
 /// <param name="Position">The position of the last event.</param>
-/// <param name="Events">The number of events.</param>
 internal sealed record JournalState(long Schema, long Position, long Events)
 {
     /// <summary>SQL for a row with these three numbers, on both databases.</summary>

@@ -14,7 +14,6 @@ namespace NetworkBackend.Silo.Hosting;
 public static class NetworkClient
 {
     /// <summary>Adds an Orleans client, which connects and reconnects in the background.</summary>
-    /// <param name="builder">The host's builder.</param>
     /// <param name="silos">
     /// Names or IP addresses of silos with their gateway ports. A name can stand for several silos.
     /// </param>
@@ -27,7 +26,6 @@ public static class NetworkClient
 
 /// <summary>The host name and port of one or several silos.</summary>
 /// <param name="Host">A name or an IP address.</param>
-/// <param name="GatewayPort">Their gateway port.</param>
 public readonly record struct SiloHostAndPort(string Host, int GatewayPort)
 {
     /// <summary>Parses a comma-separated list of names with ports; null if it is invalid.</summary>

@@ -274,7 +274,6 @@ public static class NetworkSilo
     /// <summary>
     /// Migrates the schema and rebuilds the read model, without starting a silo. A later start does not repeat it.
     /// </summary>
-    /// <param name="settings">The database.</param>
     /// <param name="say">Called with each line of output.</param>
     /// <param name="progress">Called with the number of replayed events, and of all events, during a rebuild.</param>
     /// <exception cref="SiloRefusedException">The database cannot be prepared in its current state.</exception>

@@ -9,7 +9,6 @@ namespace NetworkBackend.Silo.Mail;
 /// <param name="SmtpUrl">
 /// <c>smtp://</c> with STARTTLS or <c>smtps://</c> with implicit TLS, including user and password.
 /// </param>
-/// <param name="SenderAddress">The sender.</param>
 /// <param name="PublicAddress">The public URL of the installation.</param>
 internal sealed record MailServer(Uri SmtpUrl, MailboxAddress SenderAddress, Uri PublicAddress) : IMailSender
 {

@@ -3,7 +3,6 @@ namespace NetworkBackend.Silo.Storage;
 /// <summary>The names of the files in a data folder.</summary>
 public static class DataFiles
 {
-    /// <summary>The SQLite database.</summary>
     public const string Sqlite = "network.db";
 
     /// <summary>Anchors of the event log.</summary>

@@ -339,7 +339,6 @@ internal sealed partial class PostgresErasurePurger(
         Failed,
     }
 
-    /// <param name="NextTransactionId">The id of the next transaction.</param>
     /// <param name="LastErasureNumber">The number of the newest erasure before it.</param>
     private sealed record ErasureHorizon(string NextTransactionId, long LastErasureNumber);
 }

@@ -27,7 +27,6 @@ internal sealed record ImportedSite(
     /// <summary>The path of a site that shares its host with others, as in a network of sites; else empty.</summary>
     public string BasePath { get; } = Export.HomeUrl?.AbsolutePath.TrimEnd('/') ?? "";
 
-    /// <summary>The host of the site.</summary>
     public string Host { get; } = Export.HomeUrl?.IdnHost ?? "";
 
     /// <summary>The plugin that kept elsewhere who may read the texts; null if there is no sign of one.</summary>

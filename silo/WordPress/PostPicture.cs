@@ -5,7 +5,6 @@ namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>A picture that a post showed.</summary>
 /// <param name="Upload">Its file.</param>
-/// <param name="AltText">Its alternative text.</param>
 /// <param name="Caption">What readers saw below it; null for nothing.</param>
 /// <param name="FiguresWithSameCaption">The places in the text that have this very caption.</param>
 /// <param name="MayBeIcon">True unless it is featured, in a gallery or captioned.</param>

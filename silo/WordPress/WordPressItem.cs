@@ -5,7 +5,6 @@ namespace NetworkBackend.Silo.WordPress;
 /// <param name="Type"><c>post</c>, <c>page</c>, <c>attachment</c>, <c>wp_block</c>, or a type of a plugin.</param>
 /// <param name="Status"><c>publish</c> for public items; null if the file does not say it.</param>
 /// <param name="TitleHtml">HTML, as WordPress stores it.</param>
-/// <param name="Url">Its URL.</param>
 /// <param name="Slug">The last part of its URL.</param>
 /// <param name="ParentId">
 /// The id of the page above a page, or of the item that a file was uploaded for; 0 for none.
@@ -50,10 +49,8 @@ internal sealed record WordPressItem(
     /// <summary>The dates that it had before, such as 2023-05-17.</summary>
     public ImmutableArray<string> OldDates { get; init; } = [];
 
-    /// <summary>The categories.</summary>
     public IEnumerable<WordPressTerm> Categories => Terms.Where(it => it.Taxonomy == "category");
 
-    /// <summary>The tags.</summary>
     public IEnumerable<WordPressTerm> Tags => Terms.Where(it => it.Taxonomy == "post_tag");
 }
 
@@ -64,7 +61,6 @@ internal sealed record WordPressItem(
 internal sealed record WordPressTerm(string Taxonomy, string Slug, string NameHtml);
 
 /// <summary>An uploaded file.</summary>
-/// <param name="Url">Its URL.</param>
 /// <param name="PathInUploadsFolder">Its path within the uploads folder; null if the export does not say it.</param>
 /// <param name="AltText">The alternative text of a picture.</param>
 internal sealed record WordPressUpload(string Url, string? PathInUploadsFolder, string? AltText);

@@ -78,11 +78,14 @@ internal sealed record PoolsResponse(
 );
 
 /// <summary>An activity.</summary>
-/// <param name="Id">The activity's id.</param>
-/// <param name="State">The state.</param>
+/// <param name="Id">Identifies the activity in <c>/v1/activities/{id}</c> and the paths below it.</param>
+/// <param name="State">
+/// Only organisers see a <c>proposed</c> activity. An <c>open</c> one has free seats, and a <c>full</c> one puts new
+/// registrations on the waiting list. A <c>reported</c> one was held and has a published report.
+/// </param>
 /// <param name="Owner">The centre that proposed it.</param>
-/// <param name="Kind">The kind of activity.</param>
-/// <param name="Title">The title.</param>
+/// <param name="Kind"><c>gathering</c> is a samling, <c>seminar</c> a fagdag, and <c>dialogue</c> a dialogmøte.</param>
+/// <param name="Title">One line, in the language that <c>language</c> names.</param>
 /// <param name="Language">The language of the title and summary.</param>
 /// <param name="Summary">A short description.</param>
 /// <param name="Series">The series that it belongs to.</param>
@@ -93,9 +96,11 @@ internal sealed record PoolsResponse(
 /// <param name="Period">The period, if start and end are unknown.</param>
 /// <param name="Place">The venue.</param>
 /// <param name="Url">The URL with more information.</param>
-/// <param name="Funding">The status of the funding.</param>
+/// <param name="Funding">Whether the activity needs funding, and what became of the application.</param>
 /// <param name="Topics">Keys of the recovery topics.</param>
-/// <param name="Partners">The partner organisations.</param>
+/// <param name="Partners">
+/// Organisations that contribute, each with its role. Unlike an organiser, a partner can be named before it agrees.
+/// </param>
 /// <param name="Programme">The sessions.</param>
 /// <param name="Organisers">The owner and the centres that accepted. Organisers also see the other invitations.</param>
 /// <param name="Pools">The seats.</param>
@@ -310,7 +315,7 @@ internal sealed record ShapeResponse(
 }
 
 /// <summary>The effect of a format or schedule change on a registration.</summary>
-/// <param name="Registration">The registration's id.</param>
+/// <param name="Registration">The id of the registration that the change affects.</param>
 /// <param name="Was">The previous state.</param>
 /// <param name="WasIn">The previous mode of attendance.</param>
 /// <param name="State">The new state.</param>

@@ -273,8 +273,11 @@ internal sealed record ChoiceRequest
 
 /// <summary>A registration. Visible to the registrant and to organisers.</summary>
 /// <param name="Id">The registration's id. It does not identify the person.</param>
-/// <param name="State">The state.</param>
-/// <param name="Mode">The mode of attendance.</param>
+/// <param name="State">
+/// <c>registered</c> has its seats, and <c>waitlisted</c> waits for them. For <c>offered</c>, seats are held until the
+/// offer is accepted or expires.
+/// </param>
+/// <param name="Mode"><c>physical</c> for on site, <c>digital</c> for online.</param>
 /// <param name="Party">The number of people.</param>
 /// <param name="ShareOf">The centre whose share of seats it uses.</param>
 /// <param name="Place">The position on the waiting list, starting at 1; null if it does not wait.</param>
@@ -476,7 +479,6 @@ internal sealed record SignedUpAgainResponse(
 }
 
 /// <summary>What was typed in a repeated sign-up that has outlasted the first one.</summary>
-/// <param name="Name">The name.</param>
 /// <param name="Email">The e-mail address.</param>
 /// <param name="Phone">The telephone number.</param>
 internal sealed record LeftOverResponse(string? Name, string? Email, string? Phone)
@@ -558,9 +560,9 @@ internal sealed record OwnRegistrationsResponse(ImmutableArray<RegistrationRespo
 
 /// <summary>A change of a registration's state.</summary>
 /// <param name="At">The time of the change.</param>
-/// <param name="Registration">The registration's id.</param>
+/// <param name="Registration">The id of the registration whose state changed.</param>
 /// <param name="State">The new state.</param>
-/// <param name="Mode">The mode of attendance.</param>
+/// <param name="Mode"><c>physical</c> for on site, <c>digital</c> for online.</param>
 /// <param name="Party">The number of people.</param>
 /// <param name="Cause">The cause of the change.</param>
 internal sealed record SeatEntryResponse(

@@ -18,10 +18,10 @@ internal sealed record OccurrencePlaceRecord(string? Town, string? Venue, string
 
 /// <summary>One date of an offering, or an activity or one of its days.</summary>
 /// <param name="Id">Stays the same when its time of day or its state changes.</param>
-/// <param name="Title">Its title.</param>
+/// <param name="Title">The title of the offering or activity, in the language that <c>language</c> names.</param>
 /// <param name="Language">The language of the title.</param>
-/// <param name="Starts">The start.</param>
-/// <param name="Ends">The end.</param>
+/// <param name="Starts">When this date begins. It has no meaningful time of day if <c>wholeDays</c> is true.</param>
+/// <param name="Ends">When this date is over. It has no meaningful time of day if <c>wholeDays</c> is true.</param>
 /// <param name="WholeDays">True if only the days are known. It then starts and ends at midnight in Norway.</param>
 /// <param name="State">Whether people can count on it.</param>
 /// <param name="Cause">Why they cannot; null if it is on.</param>

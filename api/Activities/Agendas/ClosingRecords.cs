@@ -88,7 +88,7 @@ internal sealed record ReopenDaysRequest
 /// <summary>A date of an offering or a day of an activity that had a choice.</summary>
 /// <param name="Offering">The offering of which it is a date.</param>
 /// <param name="Activity">The activity. An activity that gives seats to a date of an offering has both ids.</param>
-/// <param name="Starts">The start.</param>
+/// <param name="Starts">When this date or day begins. It tells the dates of one offering or activity apart.</param>
 /// <param name="State">Whether people can count on it now.</param>
 internal sealed record ChosenOccurrenceRecord(
     OfferingId? Offering,

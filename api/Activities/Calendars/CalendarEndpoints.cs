@@ -264,7 +264,6 @@ internal sealed class CalendarEndpoints : IEndpoints
         activity.State is ActivityState.Cancelled or ActivityState.Postponed
         && activity.Changed < clock.GetUtcNow() - keptWhenCancelled;
 
-    /// <param name="activity">The activity.</param>
     /// <param name="site">The public scheme and host; null to leave out the page and the picture.</param>
     private static CalendarEntry EntryForActivity(ActivityView activity, string? site) =>
         new(

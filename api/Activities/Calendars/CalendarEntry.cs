@@ -18,7 +18,6 @@ internal sealed record CalendarHead(string Name, string Source, string Language,
 /// <summary>An activity in a calendar.</summary>
 /// <param name="Uid">The globally unique id. It never changes.</param>
 /// <param name="Sequence">Rises with each edit, because some calendars ignore a correction otherwise.</param>
-/// <param name="Starts">The start.</param>
 /// <param name="Ends">
 /// The end. Omitted from the file if it is not after the start, which means that it is unknown.
 /// </param>
@@ -108,6 +107,5 @@ internal enum CalendarStatus
     /// <summary>Postponed without a new date. With a new date, the entry is confirmed again at its new time.</summary>
     Postponed,
 
-    /// <summary>Cancelled.</summary>
     Cancelled,
 }

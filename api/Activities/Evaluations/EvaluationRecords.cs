@@ -144,8 +144,8 @@ internal sealed record CommonQuestionResponse(
 }
 
 /// <summary>The evaluation of an activity.</summary>
-/// <param name="Activity">The activity's id.</param>
-/// <param name="Questions">The questions.</param>
+/// <param name="Activity">The activity, as in <c>GET /v1/activities/{id}</c>.</param>
+/// <param name="Questions">What participants are asked. An answer names its question by <c>key</c>.</param>
 /// <param name="Until">The end of the evaluation.</param>
 /// <param name="HiddenBelow">The minimum number of answers for results to be shown.</param>
 /// <param name="Open">True while answers are accepted.</param>
@@ -188,7 +188,7 @@ internal sealed record EvaluationResponse(
 internal sealed record CodesResponse(ImmutableArray<string> Codes) : ISensitive;
 
 /// <summary>The results of one question.</summary>
-/// <param name="Question">The question.</param>
+/// <param name="Question">What was asked, with its key, its type of answer and its options.</param>
 /// <param name="Hidden">True if the question has too few answers.</param>
 /// <param name="Answered">The number of answers; null if hidden.</param>
 /// <param name="Counts">How often each number was given, starting with 1.</param>
@@ -215,7 +215,7 @@ internal sealed record QuestionResultResponse(
 }
 
 /// <summary>The results of an evaluation.</summary>
-/// <param name="Activity">The activity's id.</param>
+/// <param name="Activity">The activity, as in <c>GET /v1/activities/{id}</c>.</param>
 /// <param name="HiddenBelow">The minimum number of answers for results to be shown.</param>
 /// <param name="Hidden">True if the evaluation has too few answers.</param>
 /// <param name="Answered">The number of participants who answered; null if hidden.</param>
@@ -245,16 +245,18 @@ internal sealed record ResultsResponse(
 }
 
 /// <summary>The results of a common question for one activity.</summary>
-/// <param name="Activity">The activity's id.</param>
+/// <param name="Activity">The activity, as in <c>GET /v1/activities/{id}</c>.</param>
 /// <param name="Title">The activity's title.</param>
-/// <param name="Kind">The kind of activity.</param>
+/// <param name="Kind"><c>gathering</c> is a samling, <c>seminar</c> a fagdag, and <c>dialogue</c> a dialogmøte.</param>
 /// <param name="Series">The series that the activity belongs to.</param>
 /// <param name="Network">The activity's network.</param>
 /// <param name="Organisers">The activity's organisers.</param>
 /// <param name="Starts">The activity's start, or the start of its period.</param>
 /// <param name="Answered">The number of answers.</param>
 /// <param name="Counts">How often each number was given, starting with 1.</param>
-/// <param name="Mean">The mean.</param>
+/// <param name="Mean">
+/// The average answer on the scale from 1 (not at all) to 5 (very much), rounded to two decimals.
+/// </param>
 internal sealed record ComparedResponse(
     ActivityId Activity,
     string Title,

@@ -11,10 +11,10 @@ internal sealed record AttendanceResponse(ImmutableArray<AttendanceRecord> Items
 }
 
 /// <summary>The activities of one kind that a centre organised in one year, alone or jointly.</summary>
-/// <param name="Centre">The centre's id.</param>
-/// <param name="Name">The centre's name.</param>
+/// <param name="Centre">The centre, as in <c>GET /v1/centres/{id}</c>.</param>
+/// <param name="Name">The centre's current name, also for earlier years.</param>
 /// <param name="Year">The year, in Europe/Oslo.</param>
-/// <param name="Kind">The kind of activity.</param>
+/// <param name="Kind"><c>gathering</c> is a samling, <c>seminar</c> a fagdag, and <c>dialogue</c> a dialogmøte.</param>
 /// <param name="Activities">The number of activities held.</param>
 /// <param name="Joint">The number of these with several organisers. They count for each organiser.</param>
 /// <param name="TakenPhysical">The number of people registered to attend in person.</param>

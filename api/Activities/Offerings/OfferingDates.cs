@@ -56,10 +56,10 @@ internal enum OfferingDateState
 }
 
 /// <summary>A date of an offering.</summary>
-/// <param name="Offering">The offering.</param>
-/// <param name="Title">Its title.</param>
-/// <param name="Starts">The start.</param>
-/// <param name="Ends">The end.</param>
+/// <param name="Offering">The offering that the date belongs to, as in <c>GET /v1/offerings/{id}</c>.</param>
+/// <param name="Title">The offering's title, in the language of <c>lang</c> if the offering has a text in it.</param>
+/// <param name="Starts">When this date begins, as a date and a time with an offset.</param>
+/// <param name="Ends">When this date is over, as a date and a time with an offset.</param>
 /// <param name="State">Whether it takes place.</param>
 /// <param name="Reason">What people read about a change; null if nothing changed.</param>
 /// <param name="Id">Its id in the agenda.</param>

@@ -274,7 +274,7 @@ internal sealed record OfferingDateChange
 }
 
 /// <summary>How many people came in a year that is over.</summary>
-/// <param name="Year">The year.</param>
+/// <param name="Year">The calendar year, such as 2025.</param>
 /// <param name="People">The sum of all days: somebody who came ten times counts ten times.</param>
 /// <param name="Days">The number of days that were counted.</param>
 internal sealed record OfferingYearRecord(int Year, int People, int Days);

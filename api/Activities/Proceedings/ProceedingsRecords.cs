@@ -95,9 +95,9 @@ internal sealed record SourceRequest
 }
 
 /// <summary>The source of a copied text.</summary>
-/// <param name="Activity">The activity's id.</param>
+/// <param name="Activity">The activity whose minutes or group work the text was copied from.</param>
 /// <param name="Part">The text within the activity, for example <c>minutes</c>.</param>
-/// <param name="Version">The version.</param>
+/// <param name="Version">The version that was copied. The text may have been edited since.</param>
 /// <param name="Hash">SHA-256 of that version's title, an empty line and its text.</param>
 internal sealed record SourceResponse(ActivityId Activity, PartId Part, int Version, string Hash)
 {
@@ -107,7 +107,7 @@ internal sealed record SourceResponse(ActivityId Activity, PartId Part, int Vers
 
 /// <summary>A question of the group work, with a summary of its results.</summary>
 /// <param name="Number">The question's number, from 1.</param>
-/// <param name="Question">The question.</param>
+/// <param name="Question">The wording that the tables answer, in one line.</param>
 /// <param name="Summary">A summary of all tables' answers, in Markdown.</param>
 /// <param name="Version">The version, from 1.</param>
 /// <param name="Hash">SHA-256 of the question, an empty line and the summary.</param>
@@ -131,7 +131,7 @@ internal sealed record QuestionResponse(
 /// <summary>A table's answer to a question.</summary>
 /// <param name="Question">The question's number.</param>
 /// <param name="Table">The table's number.</param>
-/// <param name="Name">The name of the table.</param>
+/// <param name="Name">One line. It is the table's number if nobody gave it a name.</param>
 /// <param name="Notes">The notes, in Markdown.</param>
 /// <param name="Version">The version, from 1.</param>
 /// <param name="Hash">SHA-256 of the name, an empty line and the notes.</param>
@@ -225,7 +225,7 @@ internal sealed record GroupWorkResponse(ImmutableArray<QuestionSummaryResponse>
 }
 
 /// <summary>The minutes of an activity, and the number of participants who agree to them.</summary>
-/// <param name="Title">The title.</param>
+/// <param name="Title">One line above the text. It is part of what participants agree to.</param>
 /// <param name="Text">The text, in Markdown.</param>
 /// <param name="Version">The version, from 1.</param>
 /// <param name="Hash">SHA-256 of the title, an empty line and the text. Send it to agree to the minutes.</param>
@@ -268,7 +268,7 @@ internal sealed record MinutesResponse(
 
 /// <summary>A text in a given version.</summary>
 /// <param name="Part">The text within the activity, for example <c>minutes</c>.</param>
-/// <param name="Title">The title.</param>
+/// <param name="Title">One line: the question, the table's name, or the title of the minutes.</param>
 /// <param name="Text">The text, in Markdown.</param>
 /// <param name="Version">The version, from 1.</param>
 /// <param name="Hash">SHA-256 of the title, an empty line and the text.</param>

@@ -86,7 +86,7 @@ internal sealed record VisitCountsRequest
 internal sealed record VisitMonthResponse(int Month, int? Visits, int CountedDays, bool IsTotal);
 
 /// <summary>A centre's visits in one year.</summary>
-/// <param name="Year">The year.</param>
+/// <param name="Year">The calendar year, such as 2025.</param>
 /// <param name="Visits">The known visits to the house; null if none was counted.</param>
 /// <param name="Months">The visits to the house, for each month that has begun.</param>
 /// <param name="Counts">All numbers as they were entered, earliest first.</param>

@@ -13,7 +13,6 @@ internal static class HealthEndpoints
 
     public static ApiChapter Chapter { get; } = new("Health", "Health checks, for monitoring and load balancers.");
 
-    /// <param name="routes">The application's routes.</param>
     /// <param name="connects">True if the grains run in other processes.</param>
     public static void MapHealth(this IEndpointRouteBuilder routes, bool connects)
     {

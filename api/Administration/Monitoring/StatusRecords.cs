@@ -7,7 +7,10 @@ namespace NetworkBackend.Api.Monitoring;
 /// <param name="Address">
 /// Its IP address and its port for other silos. A single process has one too, but does not listen there.
 /// </param>
-/// <param name="State">Its state.</param>
+/// <param name="State">
+/// <c>active</c> has just responded, and <c>joining</c> is starting. <c>unresponsive</c> did not respond in time,
+/// <c>stopping</c> hands its grains over, and <c>dead</c> has stopped or was declared dead.
+/// </param>
 /// <param name="Version">The release that it runs; null if the silo does not report it.</param>
 /// <param name="Started">When its process started; null if the silo does not report it.</param>
 /// <param name="Grains">The number of grains in its memory; null unless it is active.</param>
@@ -98,14 +101,14 @@ internal sealed record TroubleResponse(TroubleKind Kind, bool Urgent);
 /// The silos, by address. One that is dead stays for a day, or until another starts at its address.
 /// </param>
 /// <param name="Grains">The grains in memory, the most frequent type first.</param>
-/// <param name="Database">The database.</param>
+/// <param name="Database">Whether the database responds, how fast, and how large it is, as one silo sees it.</param>
 /// <param name="Outbox">The outbox; null if the database is not available.</param>
 /// <param name="Mail">The sending of e-mail.</param>
 /// <param name="Backup">The backups; null if the database is not available.</param>
 /// <param name="Erasures">
 /// Erasures that wait for the night; null on SQLite, and if the database is not available.
 /// </param>
-/// <param name="Disk">The disk.</param>
+/// <param name="Disk">Whether there is room to write on the disk with the data folder, as one silo sees it.</param>
 /// <param name="Clock">The clock; null if the database is not available.</param>
 /// <param name="Troubles">What needs the operator's attention; empty if all is well.</param>
 internal sealed record StatusResponse(

@@ -196,7 +196,7 @@ internal sealed record AmendmentResponse(
 }
 
 /// <summary>An amendment with its effect on the text.</summary>
-/// <param name="Amendment">The amendment.</param>
+/// <param name="Amendment">The proposal itself. The other fields show what it does to the section.</param>
 /// <param name="Runs">The changes to the version that it is based on, word by word.</param>
 /// <param name="Collision">
 /// For an open amendment: the conflicting edit in the current version; null if it can be accepted.

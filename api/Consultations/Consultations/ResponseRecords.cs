@@ -326,8 +326,11 @@ internal sealed record VerdictResponse(
 }
 
 /// <summary>A joint response. Visible to participants only.</summary>
-/// <param name="Consultation">The consultation's id.</param>
-/// <param name="State">The state.</param>
+/// <param name="Consultation">The consultation that it responds to, as in <c>GET /v1/consultations/{id}</c>.</param>
+/// <param name="State">
+/// The text is written in <c>drafting</c>, and the parties give their verdicts in <c>signing</c>. In <c>ready</c>, the
+/// quorum is reached and the response can be submitted.
+/// </param>
 /// <param name="Lead">The centre that leads the response.</param>
 /// <param name="Centres">The participants, the lead first.</param>
 /// <param name="Language">The language of the text.</param>

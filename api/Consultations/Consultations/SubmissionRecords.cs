@@ -12,7 +12,9 @@ namespace NetworkBackend.Api.Consultations;
 /// <summary>The submission of a response.</summary>
 internal sealed record SubmissionRequest
 {
-    /// <summary>The file format.</summary>
+    /// <summary>
+    /// The format of the file to submit: CommonMark, a self-contained HTML page, or Word. The default is <c>docx</c>.
+    /// </summary>
     public ResponseFormat Format { get; init; } = ResponseFormat.Docx;
 
     /// <summary>How the response is sent, for example the issuer's website.</summary>
@@ -165,7 +167,7 @@ internal sealed record SignatoryResponse(
 
 /// <summary>A section as it was signed.</summary>
 /// <param name="Number">The section's number, from 1.</param>
-/// <param name="Title">The title.</param>
+/// <param name="Title">The section's heading in the signed version.</param>
 /// <param name="Hash">SHA-256 of the title, two line feeds and the text.</param>
 internal sealed record SignedSectionResponse(int Number, string Title, string Hash)
 {
@@ -174,8 +176,8 @@ internal sealed record SignedSectionResponse(int Number, string Title, string Ha
 }
 
 /// <summary>A submitted response. The receipt is returned to participants only.</summary>
-/// <param name="Consultation">The consultation's id.</param>
-/// <param name="Format">The file format.</param>
+/// <param name="Consultation">The consultation that it responds to, as in <c>GET /v1/consultations/{id}</c>.</param>
+/// <param name="Format">The format of the submitted file: CommonMark, a self-contained HTML page, or Word.</param>
 /// <param name="Sha256">SHA-256 of the file.</param>
 /// <param name="Bytes">The size of the file in bytes.</param>
 /// <param name="At">The time of the submission.</param>

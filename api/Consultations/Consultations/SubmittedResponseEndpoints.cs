@@ -59,7 +59,7 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page)
 /// <summary>A joint response that was submitted.</summary>
 /// <param name="Consultation">The consultation that it responds to.</param>
 /// <param name="Title">The title of the consultation.</param>
-/// <param name="Issuer">Its issuer.</param>
+/// <param name="Issuer">The authority that holds the consultation, such as a ministry.</param>
 /// <param name="Summary">A sentence that says who answered whom, and which signers have a reservation.</param>
 /// <param name="Submitted">When it was submitted.</param>
 /// <param name="Centres">The organisations that signed it.</param>

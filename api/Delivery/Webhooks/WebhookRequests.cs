@@ -15,7 +15,7 @@ namespace NetworkBackend.Api.Webhooks;
 /// <param name="Source">The URL of the list of changes.</param>
 /// <param name="Type">The type of the change, between <c>no.recoveryknutepunkt.</c> and <c>.v1</c>.</param>
 /// <param name="Subject">The kind and the id of the changed resource.</param>
-/// <param name="Time">The time of the change.</param>
+/// <param name="Time">When the change happened, in UTC. It is not the time of the delivery.</param>
 /// <param name="Timestamp">The same time, as Standard Webhooks names it.</param>
 /// <param name="Datacontenttype">The media type of <c>data</c>.</param>
 /// <param name="Data">The change, as in <c>/v1/changes</c>.</param>
@@ -41,10 +41,9 @@ internal sealed record ChangeEvent(
 /// <param name="Subject">
 /// <c>registration/</c>, and the ids of activity and registration with a slash between them.
 /// </param>
-/// <param name="Time">The time of the event.</param>
+/// <param name="Time">When the change of the registration happened, in UTC. It is not the time of the delivery.</param>
 /// <param name="Timestamp">The same time, as Standard Webhooks names it.</param>
 /// <param name="Datacontenttype">The media type of <c>data</c>.</param>
-/// <param name="Data">The event.</param>
 internal sealed record SeatEvent(
     [property: OneOf("1.0")] string Specversion,
     string Id,

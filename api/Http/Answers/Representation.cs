@@ -26,7 +26,6 @@ internal sealed class Representation(
     /// <summary>The uncompressed bytes.</summary>
     public byte[] Body => body;
 
-    /// <summary>Their media type.</summary>
     public string MediaType => contentType;
 
     /// <summary>When the content last changed, for clients that do not use <c>ETag</c>.</summary>

@@ -28,7 +28,6 @@ internal sealed record FieldParameter(string Name, string Description);
 /// <summary>
 /// Documents a body that is not bound to a record. If the framework knew it, it would refuse other media types itself.
 /// </summary>
-/// <param name="MediaType">The media type.</param>
 /// <param name="Type">The record that describes the content.</param>
 internal sealed record DescribedBody(string MediaType, Type Type);
 

@@ -10,7 +10,6 @@ namespace NetworkBackend.Api.Http.Documents;
 /// that is still published.</para>
 /// </remarks>
 /// <param name="Path">The path and the query.</param>
-/// <param name="Status">The status of the response.</param>
 /// <param name="Body">What was sent; null for nothing, and for a file.</param>
 /// <param name="Response">What was returned; null unless it is JSON.</param>
 /// <param name="WithKey">True for a read that shows the public less, or nothing.</param>

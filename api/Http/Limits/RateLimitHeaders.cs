@@ -18,7 +18,6 @@ internal sealed class RateLimitHeaders(string name, int perMinute)
     private StringValues _last;
     private int _lastLeft = -1;
 
-    /// <param name="headers">Headers of the response.</param>
     /// <param name="left">Remaining tokens.</param>
     /// <param name="seconds">Seconds to wait after a refusal; 0 otherwise.</param>
     public void Write(IHeaderDictionary headers, int left, int seconds)

@@ -6,10 +6,8 @@ namespace NetworkBackend.Api.Http.Limits;
 /// <summary>The kinds of rate limits.</summary>
 internal enum RateLimitKind
 {
-    /// <summary>Reads.</summary>
     Read,
 
-    /// <summary>Writes.</summary>
     Write,
 
     /// <summary>Invalid credentials.</summary>

@@ -41,7 +41,6 @@ internal static class OperationErrors
     [("all requests", ofEvery), ("protected requests", ofProtected), ("reads", ofReads), ("writes", ofWrites)];
 
     /// <summary>All error codes of an operation, its own first.</summary>
-    /// <param name="method">Its HTTP method.</param>
     /// <param name="hasIds">True if its path has ids.</param>
     public static IEnumerable<string> AllCodesOf(Operation operation, string method, bool hasIds) =>
         new IEnumerable<string>[]

@@ -8,8 +8,10 @@ namespace NetworkBackend.Api.Files;
 /// <summary>A file of an update.</summary>
 /// <param name="Id">The id of this version.</param>
 /// <param name="Version">Its number, from 1.</param>
-/// <param name="Name">The file name.</param>
-/// <param name="MediaType">The media type.</param>
+/// <param name="Name">The name that it was uploaded under, with an ending such as <c>.pdf</c>.</param>
+/// <param name="MediaType">
+/// The type of a PDF, Word, PowerPoint, Excel or OpenDocument file, such as <c>application/pdf</c>.
+/// </param>
 /// <param name="Bytes">The size.</param>
 /// <param name="Sha256">The SHA-256 of the bytes, in lower-case hex.</param>
 /// <param name="Url">The path of the newest version. It stays the same when a new version replaces this one.</param>

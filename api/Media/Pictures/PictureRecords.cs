@@ -9,7 +9,7 @@ using NetworkBackend.Web.Pictures;
 namespace NetworkBackend.Api.Pictures;
 
 /// <summary>The picture of an update, an activity or a centre.</summary>
-/// <param name="Id">The id.</param>
+/// <param name="Id">Identifies the picture in <c>GET /v1/pictures/{id}</c>.</param>
 /// <param name="Alt">The alternative text; empty for a decorative picture.</param>
 /// <param name="FocusX">The horizontal position of the focal point, in percent from the left edge.</param>
 /// <param name="FocusY">The vertical position of the focal point, in percent from the top edge.</param>

@@ -15,7 +15,7 @@ namespace NetworkBackend.Api.Feeds;
 /// The id of this entry. An update that is removed from the feed and added again gets a new one.
 /// </param>
 /// <param name="Seq">The feed's version when the entry last changed.</param>
-/// <param name="Update">The update's id.</param>
+/// <param name="Update">The update, as in <c>GET /v1/updates/{id}</c>.</param>
 /// <param name="Revision">The revision of the update.</param>
 /// <param name="Title">The title, as plain text.</param>
 /// <param name="Summary">The beginning of the text, as plain text.</param>
@@ -25,7 +25,7 @@ namespace NetworkBackend.Api.Feeds;
 /// <param name="Owner">The centre that owns it.</param>
 /// <param name="Centres">The centres that publish it, the owner first.</param>
 /// <param name="Topics">The keys of its recovery topics.</param>
-/// <param name="Tags">Its tags.</param>
+/// <param name="Tags">The update's free labels. Unlike topics, they come from no fixed list.</param>
 /// <param name="Language">The language of the title and summary.</param>
 /// <param name="Origin">Whether it was written here or imported.</param>
 /// <param name="Picture">Its main picture.</param>
@@ -102,7 +102,7 @@ internal sealed record FeedEntryResponse(
 }
 
 /// <summary>A page of a feed.</summary>
-/// <param name="Feed">The feed's id.</param>
+/// <param name="Feed">The part of the path after <c>/v1/feeds/</c>, such as <c>joint</c> or <c>centres/kbt</c>.</param>
 /// <param name="Version">The version of the feed. Null on older pages and for a selection.</param>
 /// <param name="Pinned">
 /// On the first page the pinned entries, newest first. They also appear in <c>items</c>. Empty on older pages and for a
@@ -139,8 +139,8 @@ internal sealed record FeedPageResponse(
 }
 
 /// <summary>A feed in the list of feeds.</summary>
-/// <param name="Feed">The feed's id.</param>
-/// <param name="Version">The feed's version.</param>
+/// <param name="Feed">The part of the path after <c>/v1/feeds/</c>, such as <c>joint</c> or <c>centres/kbt</c>.</param>
+/// <param name="Version">A number that rises when the feed changes.</param>
 /// <param name="Entries">The number of entries.</param>
 /// <param name="LastEntry">When the newest entry was added.</param>
 /// <param name="Url">The feed's path.</param>

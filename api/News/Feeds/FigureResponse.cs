@@ -5,7 +5,7 @@ using NetworkBackend.Web.Pictures;
 namespace NetworkBackend.Api.Feeds;
 
 /// <summary>A picture of a feed's entry.</summary>
-/// <param name="Id">The id.</param>
+/// <param name="Id">Identifies the picture in <c>GET /v1/pictures/{id}</c>.</param>
 /// <param name="Url">The URL of a version that is about 960 pixels wide.</param>
 /// <param name="Alt">The alternative text; empty if the picture is decorative, or its caption describes it.</param>
 /// <param name="Caption">The text below the picture.</param>

@@ -42,8 +42,8 @@ internal sealed record WallResponse(ImmutableArray<FeedEntryResponse> Joint, Imm
 }
 
 /// <summary>A centre in the overview.</summary>
-/// <param name="Id">The centre's id.</param>
-/// <param name="Name">The centre's name.</param>
+/// <param name="Id">The centre, as in <c>GET /v1/centres/{id}</c>.</param>
+/// <param name="Name">The name in the centre's current profile.</param>
 /// <param name="Kind">Whether it is a regional or a local centre.</param>
 /// <param name="Newest">The newest entry of its feed; null if the feed is empty.</param>
 /// <param name="SilentSince">When that entry was published.</param>

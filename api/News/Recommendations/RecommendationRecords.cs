@@ -61,7 +61,7 @@ internal sealed record RecommendationAnswerRequest
 /// <summary>What became of a recommendation.</summary>
 internal sealed record RecommendationSeenRequest
 {
-    /// <summary>What was seen.</summary>
+    /// <summary>What the service and the report's owner found when they looked at the recommendation again.</summary>
     [StringLength(CommandTextLimits.Observation, MinimumLength = 1)]
     public required string Text { get; init; }
 

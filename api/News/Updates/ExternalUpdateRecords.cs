@@ -40,7 +40,10 @@ internal sealed record ExternalUpdateRequest : UpdateContentRequest
 
 /// <summary>A mirrored update in a list.</summary>
 /// <param name="ExternalId">Your id for the post.</param>
-/// <param name="Id">The id of the update.</param>
-/// <param name="State">Its state.</param>
+/// <param name="Id">The update that mirrors the post, as in <c>GET /v1/updates/{id}</c>.</param>
+/// <param name="State">
+/// Only a <c>published</c> update is in its feeds. Of a <c>withdrawn</c> one, only a tombstone is public, and a
+/// <c>merged</c> one redirects to another update.
+/// </param>
 /// <param name="Locked">True once staff have edited, withdrawn or erased it.</param>
 internal sealed record ExternalUpdateSummaryResponse(string ExternalId, UpdateId Id, UpdateState State, bool Locked);

@@ -9,7 +9,10 @@ namespace NetworkBackend.Api.Updates;
 /// <summary>What kind of material an update is.</summary>
 internal sealed record MaterialRecord
 {
-    /// <summary>The kind.</summary>
+    /// <summary>
+    /// <c>cards</c> covers reflection cards, exercises and games. A <c>guide</c> shows how to do something, step by
+    /// step.
+    /// </summary>
     public required MaterialKind Kind { get; init; }
 
     /// <summary>Whom it is for; empty for everybody.</summary>
@@ -25,7 +28,10 @@ internal sealed record MaterialRecord
 /// <summary>A change to what kind of material an update is.</summary>
 internal sealed record MaterialPatch : IMergePatch
 {
-    /// <summary>The kind.</summary>
+    /// <summary>
+    /// <c>cards</c> covers reflection cards, exercises and games. A <c>guide</c> shows how to do something, step by
+    /// step.
+    /// </summary>
     public required MaterialKind Kind { get; init; }
 
     /// <summary>
@@ -43,7 +49,7 @@ internal sealed record MediaRecord
     /// <summary>Film or sound.</summary>
     public required MediaKind Kind { get; init; }
 
-    /// <summary>Its URL.</summary>
+    /// <summary>The address of a page that plays the film or sound, or of the file itself.</summary>
     [StringLength(MediaLink.LongestUrl, MinimumLength = 8)]
     public required string Url { get; init; }
 

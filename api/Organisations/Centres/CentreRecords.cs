@@ -51,7 +51,7 @@ internal sealed partial record CentreRequest : IBodyWithId
     [MaxLength(CentreProfileLimits.DepartmentsItems), Each(1, CentreProfileLimits.Departments), Distinct]
     public ImmutableArray<string> Departments { get; init; } = [];
 
-    /// <summary>Its values.</summary>
+    /// <summary>What the centre stands for, one value in each item. Its page on the site lists them.</summary>
     [MaxLength(CentreProfileLimits.ValuesItems), Each(1, CentreProfileLimits.Values), Distinct]
     public ImmutableArray<string> Values { get; init; } = [];
 
@@ -174,7 +174,7 @@ internal sealed partial record BoardRecord
     [StringLength(BoardLimits.Mandate)]
     public string? Mandate { get; init; }
 
-    /// <summary>The number of seats.</summary>
+    /// <summary>How many members the board has.</summary>
     [Range(0, 1000)]
     public int? Seats { get; init; }
 

@@ -182,7 +182,7 @@ internal sealed record KeyResponse(
 /// <param name="Role">The role in the organisation.</param>
 /// <param name="Person">The person; null for a machine client.</param>
 /// <param name="Permissions">The permissions: those of the role, limited by the key's scopes.</param>
-/// <param name="Label">The key's label.</param>
+/// <param name="Label">The text by which people recognise the key. Null for a token of an external issuer.</param>
 /// <param name="Issued">When the key was issued.</param>
 /// <param name="Expires">When the key expires; null for never.</param>
 /// <param name="Retires">When the key stops working after a rotation; null if it was not rotated.</param>

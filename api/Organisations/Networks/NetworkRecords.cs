@@ -26,7 +26,7 @@ internal sealed partial record NetworkRequest : IBodyWithId
         init => field = TextCleaner.NormaliseName(value);
     }
 
-    /// <summary>The network's goals.</summary>
+    /// <summary>What the network wants to achieve, one goal in each item. They are public.</summary>
     [MaxLength(NetworkProfileLimits.GoalsItems), Each(1, NetworkProfileLimits.Goals)]
     public ImmutableArray<string> Goals { get; init; } = [];
 

@@ -62,15 +62,18 @@ internal sealed record ParticipantCounts(long Count, ImmutableArray<KindCount> K
 internal sealed record UpdateCounts(long Count, DateTimeOffset? First, DateTimeOffset? Last);
 
 /// <summary>The report on a network, with a page of its participants.</summary>
-/// <param name="Id">The network's id.</param>
-/// <param name="Kind">The kind of network.</param>
-/// <param name="Name">The name.</param>
-/// <param name="Goals">The goals.</param>
+/// <param name="Id">Identifies the network in <c>GET /v1/networks/{id}</c>.</param>
+/// <param name="Kind">
+/// <c>national</c> joins the regional centres, and <c>regional</c> the services and organisations of a region. A
+/// <c>learning</c> network has a time limit and stated goals.
+/// </param>
+/// <param name="Name">The name in the network's profile.</param>
+/// <param name="Goals">What the network set out to achieve, as its profile states it.</param>
 /// <param name="From">The first day.</param>
 /// <param name="To">The last day.</param>
 /// <param name="State">Whether it is still active.</param>
 /// <param name="ClosedAt">The end of the last day in Europe/Oslo; null while the network is active.</param>
-/// <param name="Participants">The number of participants.</param>
+/// <param name="Participants">How many organisations took part: in total, by kind and by role.</param>
 /// <param name="Updates">The network's public updates, without announcements of activities.</param>
 /// <param name="AccordingToCoordinator">
 /// All organisations whose yes a coordinator has recorded. That does not make them participants.

@@ -30,7 +30,10 @@ internal sealed record SyncMemberRequest
 
 /// <summary>The result for an organisation in the list.</summary>
 /// <param name="Member">The organisation's id.</param>
-/// <param name="Result">The result.</param>
+/// <param name="Result">
+/// <c>accepted</c> means that its application was accepted, and <c>added</c> that the operator recorded a membership
+/// agreed elsewhere. For <c>refused</c>, <c>code</c> gives the reason.
+/// </param>
 /// <param name="State">The resulting state of the membership; null if there is none.</param>
 /// <param name="Role">The resulting role; null if there is no membership.</param>
 /// <param name="Code">The problem code, if the entry was refused.</param>

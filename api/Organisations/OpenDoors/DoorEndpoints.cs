@@ -11,7 +11,7 @@ using NetworkBackend.Selections;
 namespace NetworkBackend.Api.OpenDoors;
 
 /// <summary>A centre's door now.</summary>
-/// <param name="Centre">The centre.</param>
+/// <param name="Centre">The centre, as in <c>GET /v1/centres/{id}</c>.</param>
 /// <param name="State">What the opening hours say about it.</param>
 /// <param name="Opens">When it opens or opened today; null if it does not, or if nobody knows.</param>
 /// <param name="Closes">When it closes or closed today.</param>
@@ -19,7 +19,7 @@ namespace NetworkBackend.Api.OpenDoors;
 /// When it opens next after today; null if that is unknown, or more than two weeks away.
 /// </param>
 /// <param name="ChangesAt">When this may change.</param>
-/// <param name="Town">The town.</param>
+/// <param name="Town">Where the centre is, such as <c>Hamar</c>; null if that is unknown.</param>
 /// <param name="Address">The street address.</param>
 /// <param name="Telephone">The telephone number.</param>
 /// <param name="Kilometres">The distance from the place, as the crow flies; null without a place.</param>

@@ -82,7 +82,7 @@ internal sealed partial record HoursResponse(
     StepFreeEntrance StepFree
 ) : IHasEntityTag
 {
-    /// <summary>The id of the centre.</summary>
+    /// <summary>The centre, as in <c>GET /v1/centres/{id}</c>.</summary>
     public OrganisationId Id { get; private init; }
 
     [JsonIgnore]

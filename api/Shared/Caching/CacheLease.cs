@@ -103,7 +103,6 @@ internal sealed partial class CacheLease(
     )]
     private partial void Lost(string cause);
 
-    /// <param name="Version">The version.</param>
     /// <param name="Asked">
     /// When the call was sent, as a timestamp. The grain counts from its arrival, which is later.
     /// </param>

@@ -32,11 +32,11 @@ internal sealed class ChangedKindAttribute()
 /// <param name="Seq">
 /// The sequence number. Later changes have higher numbers. Gaps are normal and are never filled.
 /// </param>
-/// <param name="Type">The type of change.</param>
+/// <param name="Type">The resource and what happened to it, such as <c>update.published</c>.</param>
 /// <param name="Resource">
 /// The type of resource. Later releases may add types; <c>url</c> is valid for all of them.
 /// </param>
-/// <param name="Id">The resource's id.</param>
+/// <param name="Id">Identifies the resource among those of its type, which <c>resource</c> names.</param>
 /// <param name="Revision">The resource's revision after the change.</param>
 /// <param name="At">The time of the change.</param>
 /// <param name="Deleted">

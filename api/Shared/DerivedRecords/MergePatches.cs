@@ -22,7 +22,6 @@ internal static class MergePatches
     /// Reads and writes. With <c>If-Match: *</c>, both are repeated if somebody wrote in between, so that nothing is
     /// lost.
     /// </summary>
-    /// <param name="command">The command of the request.</param>
     /// <param name="get">Reads the resource.</param>
     /// <param name="view">Creates its response record.</param>
     /// <param name="put">Applies the patch to the request that would change nothing, and writes the result.</param>

@@ -4,7 +4,6 @@ namespace NetworkBackend.Api.Site.Outages;
 
 /// <summary>A timely answer of the database.</summary>
 /// <param name="Change">The last change of centres, hours and names.</param>
-/// <param name="Asked">When it was asked.</param>
 /// <param name="Took">How long it took.</param>
 internal sealed record ProbeAnswer(long Change, DateTimeOffset Asked, TimeSpan Took);
 

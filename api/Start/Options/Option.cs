@@ -35,7 +35,6 @@ internal sealed partial record Option(PropertyInfo Property)
         ];
 
     /// <summary>Parses and validates a value.</summary>
-    /// <param name="text">The text of the value.</param>
     /// <param name="givenAs">The name under which it was given, for the error message.</param>
     /// <exception cref="SiloRefusedException">The value is invalid.</exception>
     public object Parse(string text, string givenAs)

@@ -52,7 +52,6 @@ internal sealed class OptionReader
     /// <summary>The records that define the options.</summary>
     public static ImmutableArray<Type> OptionRecordTypes { get; } = [typeof(StartOptions), typeof(GatewayOptions)];
 
-    /// <summary>All options.</summary>
     public static ImmutableArray<Option> AllOptions { get; } =
     [.. OptionRecordTypes.SelectMany(it => Option.AllDeclaredByRecord(it))];
 

@@ -24,16 +24,13 @@ public enum ActivityAction
     /// <summary>Publish the draft. Times that are missing come in the same request.</summary>
     Publish,
 
-    /// <summary>Open sign-up.</summary>
     OpenSignUp,
 
     /// <summary>Enter the hours, without which nobody can be signed up.</summary>
     EnterHours,
 
-    /// <summary>Cancel it.</summary>
     Cancel,
 
-    /// <summary>Postpone it.</summary>
     Postpone,
 
     /// <summary>Undo a cancellation or postponement, and keep the dates.</summary>

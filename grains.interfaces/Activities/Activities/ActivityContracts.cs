@@ -81,10 +81,8 @@ public enum ActivityState
     /// <summary>It has taken place and its report is published.</summary>
     Reported,
 
-    /// <summary>Postponed.</summary>
     Postponed,
 
-    /// <summary>Cancelled.</summary>
     Cancelled,
 }
 
@@ -110,13 +108,10 @@ public enum PartnerRole
 /// <summary>The status of the funding.</summary>
 public enum FundingStatus
 {
-    /// <summary>No funding is needed.</summary>
     NotNeeded,
 
-    /// <summary>Funding was applied for.</summary>
     Applied,
 
-    /// <summary>Funding is secured.</summary>
     Secured,
 
     /// <summary>The application was rejected.</summary>
@@ -141,7 +136,6 @@ public sealed partial record ProgrammeSpeaker(
 );
 
 /// <summary>A session of the programme.</summary>
-/// <param name="Starts">Start time.</param>
 /// <param name="Ends">End time; not before the start.</param>
 /// <param name="Title">1 to 300 characters in one line.</param>
 /// <param name="Track">The parallel track that it belongs to.</param>
@@ -157,7 +151,6 @@ public sealed partial record ProgrammeSession(
 
 /// <summary>When an activity takes place: a start and an end or, while these are not known, a period.</summary>
 /// <param name="Starts">Start time; null while only the period is known.</param>
-/// <param name="Ends">End time.</param>
 /// <param name="Period">
 /// ISO 8601: a year, a month, a day, or two days separated by a slash. Null when the exact times are known.
 /// </param>

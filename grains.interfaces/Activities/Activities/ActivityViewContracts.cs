@@ -9,7 +9,6 @@ namespace NetworkBackend.Activities;
 /// <param name="Revision">
 /// Increases when the activity changes, but not with registrations. Edits are based on it.
 /// </param>
-/// <param name="State">Its lifecycle state.</param>
 /// <param name="Owner">The centre that proposed it.</param>
 /// <param name="Profile">Its description.</param>
 /// <param name="Format">On site, online or both.</param>
@@ -21,7 +20,6 @@ namespace NetworkBackend.Activities;
 /// <param name="Pools">Its seats, one entry for each attendance mode that it has.</param>
 /// <param name="Rules">How seats are assigned.</param>
 /// <param name="Reason">The reason for its last format or schedule change.</param>
-/// <param name="Created">When it was created.</param>
 /// <param name="Changed">When it was last changed, not counting registrations.</param>
 /// <param name="Sequence">
 /// The number of changes to time, place or format since it was confirmed.
@@ -236,8 +234,6 @@ public sealed partial record HeadCount(int? Physical, int? Digital)
 }
 
 /// <summary>A proposed date of an activity.</summary>
-/// <param name="Starts">Start time.</param>
-/// <param name="Ends">End time.</param>
 /// <param name="Suits">The centres that are available then.</param>
 [GenerateSerializer, Immutable, Alias("date-option")]
 public sealed partial record DateOption(
@@ -247,9 +243,6 @@ public sealed partial record DateOption(
 );
 
 /// <summary>A session of the programme, with its times as instants.</summary>
-/// <param name="Starts">Start time.</param>
-/// <param name="Ends">End time.</param>
-/// <param name="Title">Its title.</param>
 /// <param name="Track">The parallel track that it belongs to.</param>
 [GenerateSerializer, Immutable, Alias("shown-session")]
 public sealed partial record ShownSession(
@@ -269,13 +262,11 @@ public sealed partial record ShownSession(
 public sealed partial record PastShape(ActivityShape To, DateTimeOffset At, string? Reason);
 
 /// <summary>An activity with its history of format and schedule changes.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Shapes">The changes since it was published, oldest first.</param>
 [GenerateSerializer, Immutable, Alias("activity-account")]
 public sealed partial record ActivityAccount(ActivityView Activity, ImmutableArray<PastShape> Shapes);
 
 /// <summary>The state of an activity, and the caller's relation to it.</summary>
-/// <param name="State">Its lifecycle state.</param>
 /// <param name="HasBegun">True from the start time on, unless it is postponed or cancelled.</param>
 /// <param name="IsOrganiser">True for staff of the organisers, but not of centres that have yet to accept.</param>
 /// <param name="NotArranging">The refusal for callers who may not organise it; null if the caller may.</param>

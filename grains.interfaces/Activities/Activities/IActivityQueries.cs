@@ -27,12 +27,8 @@ public interface IActivityQueries : IGrainWithStringKey
 
 /// <summary>Selects activities. Null matches any.</summary>
 /// <param name="Centre">Organised by this centre; its own staff also see those that it is invited to organise.</param>
-/// <param name="Network">In this network.</param>
-/// <param name="Kind">Of this kind.</param>
-/// <param name="State">In this state.</param>
 /// <param name="From">Starting at or after this time.</param>
 /// <param name="To">Starting before this time.</param>
-/// <param name="Series">In this series.</param>
 /// <param name="IsSoonestFirst">True to sort by start time ascending.</param>
 [GenerateSerializer, Immutable, Alias("activity-filter")]
 public sealed partial record ActivityFilter(

@@ -275,7 +275,6 @@ public sealed partial record OfferingSeries(
 );
 
 /// <summary>An offering for a calendar.</summary>
-/// <param name="Offering">The offering.</param>
 /// <param name="State">The state of its series: people should ring first if nobody has confirmed it for long.</param>
 /// <param name="Series">Its times.</param>
 /// <param name="Others">Occurrences that no rule gives.</param>

@@ -9,8 +9,6 @@ namespace NetworkBackend.Agendas;
 /// </summary>
 /// <param name="Centre">The centre, or the offering's owner.</param>
 /// <param name="Times">The opening hours or the offering's times, with the days that differ. A paused one has none.</param>
-/// <param name="Town">The centre's town.</param>
-/// <param name="Region">The centre's region.</param>
 /// <param name="Address">The centre's visiting address.</param>
 [GenerateSerializer, Immutable, Alias("watched-facts")]
 public sealed partial record WatchedFacts(

@@ -18,8 +18,6 @@ public enum MentionState
 }
 
 /// <summary>A time at which an activity or an offering uses another centre's house.</summary>
-/// <param name="Starts">Its start.</param>
-/// <param name="Ends">Its end.</param>
 /// <param name="IsCancelled">True if it no longer takes place.</param>
 /// <param name="IsDespiteClosing">True if it takes place although the house is closed.</param>
 /// <param name="IsWeekly">True if it follows from an offering's usual times alone.</param>
@@ -34,7 +32,6 @@ public sealed partial record HostedDay(
 
 /// <summary>Another organisation's activity or offering that names this one as a partner, or names its house.</summary>
 /// <param name="Key">Stands for the item without giving its link away.</param>
-/// <param name="Owner">The item's owner.</param>
 /// <param name="IsHost">True if its house is named.</param>
 /// <param name="State">What it has said.</param>
 [GenerateSerializer, Immutable, Alias("mention")]
@@ -44,11 +41,9 @@ public sealed partial record Mention(string Key, OrganisationId Owner, bool IsHo
     [Id(0)]
     public string? Title { get; init; }
 
-    /// <summary>The activity.</summary>
     [Id(1)]
     public ActivityId? Activity { get; init; }
 
-    /// <summary>The offering.</summary>
     [Id(2)]
     public OfferingId? Offering { get; init; }
 

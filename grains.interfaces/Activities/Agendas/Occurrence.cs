@@ -67,7 +67,6 @@ public enum WayToJoin
     /// <summary>They ring or write first.</summary>
     ContactFirst,
 
-    /// <summary>They sign up.</summary>
     SignUp,
 
     /// <summary>They sign up for the waiting list.</summary>
@@ -126,8 +125,6 @@ public sealed partial record OccurrencePlace(
 /// <param name="Id">
 /// Stays the same when its time of day or its state changes. Several on one day are numbered in their order.
 /// </param>
-/// <param name="Starts">The start.</param>
-/// <param name="Ends">The end.</param>
 /// <param name="Centres">The centres behind it, its owner first.</param>
 /// <param name="Place">Where it takes place.</param>
 /// <param name="Way">What somebody does to take part.</param>

@@ -16,7 +16,6 @@ public enum QuestionKind
     /// <summary>The number of one of the options, from 1.</summary>
     Choice,
 
-    /// <summary>Free text.</summary>
     Text,
 }
 
@@ -72,7 +71,6 @@ public sealed partial record PlannedQuestion(
 public sealed partial record EvaluationPlan(ImmutableArray<PlannedQuestion> Questions, Moment Until, int HiddenBelow);
 
 /// <summary>The evaluation of an activity.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Version">Increases when the questions change, not with answers.</param>
 /// <param name="Until">The deadline for answers.</param>
 /// <param name="HiddenBelow">The anonymity threshold k.</param>
@@ -97,7 +95,6 @@ public sealed partial record EvaluationView(
 }
 
 /// <summary>An answer to one question.</summary>
-/// <param name="Key">The question's key.</param>
 /// <param name="Value">The number; null for free text.</param>
 /// <param name="Text">The free text.</param>
 [GenerateSerializer, Immutable, Alias("evaluation-answer")]
@@ -108,7 +105,6 @@ public sealed partial record EvaluationAnswer(
 );
 
 /// <summary>The results of one question.</summary>
-/// <param name="Question">The question.</param>
 /// <param name="Answered">The number of answers; null if hidden.</param>
 /// <param name="Counts">The number of answers for each value, from 1; empty if hidden or for free text.</param>
 /// <param name="Texts">The free-text answers in an order that reveals nothing, for organisers.</param>
@@ -131,7 +127,6 @@ public sealed partial record QuestionResult(
 }
 
 /// <summary>The results of an evaluation.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Version">As <see cref="EvaluationView.Version"/>.</param>
 /// <param name="HiddenBelow">The anonymity threshold k.</param>
 /// <param name="Answered">The number of participants who answered; null if below k.</param>
@@ -148,8 +143,6 @@ public sealed partial record EvaluationResults(
 );
 
 /// <summary>The results of a standard question for one activity.</summary>
-/// <param name="Activity">The activity.</param>
-/// <param name="Title">Its title.</param>
 /// <param name="Kind">Its type.</param>
 /// <param name="Series">The series that it belongs to.</param>
 /// <param name="Dated">Its start time.</param>

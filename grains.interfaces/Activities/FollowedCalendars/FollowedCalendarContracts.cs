@@ -31,14 +31,12 @@ public enum CalendarRowKind
 }
 
 /// <summary>The start and end of a date, in Norwegian local time.</summary>
-/// <param name="Starts">The start.</param>
 /// <param name="Ends">The end; for whole days, the midnight after the last one.</param>
 /// <param name="IsWholeDays">True if it has no times of day.</param>
 [GenerateSerializer, Immutable, Alias("calendar-span")]
 public sealed partial record CalendarSpan(DateTime Starts, DateTime Ends, bool IsWholeDays);
 
 /// <summary>What a calendar can say about an item, as the calendar or the programme has it.</summary>
-/// <param name="Title">The title.</param>
 /// <param name="Place">The place; null for none.</param>
 [GenerateSerializer, Immutable, Alias("calendar-facts")]
 public sealed partial record CalendarFacts(string Title, string? Place)
@@ -129,7 +127,6 @@ public sealed partial record CalendarRow(CalendarRowKind Kind, CalendarFacts? In
 [GenerateSerializer, Immutable, Alias("calendar-preview")]
 public sealed partial record CalendarPreview(bool IsFollowed, ImmutableArray<CalendarRow> Rows)
 {
-    /// <summary>When it was last read.</summary>
     [Id(0)]
     public DateTimeOffset? LastRead { get; init; }
 
@@ -157,7 +154,6 @@ public sealed partial record CalendarAnswers(
 );
 
 /// <summary>A row that could not be saved.</summary>
-/// <param name="Title">Its title.</param>
 /// <param name="Refusal">The reason.</param>
 [GenerateSerializer, Immutable, Alias("refused-calendar-row")]
 public sealed partial record RefusedCalendarRow(string Title, Refusal Refusal);

@@ -151,19 +151,16 @@ public sealed partial record OfferingFacts(
 }
 
 /// <summary>How many people came on a day.</summary>
-/// <param name="Day">The day.</param>
 /// <param name="People">The number.</param>
 [GenerateSerializer, Immutable, Alias("offering-count")]
 public sealed partial record OfferingCount(DateOnly Day, int People);
 
 /// <summary>A new count of a day.</summary>
-/// <param name="Day">The day.</param>
 /// <param name="People">How many came; null removes the count.</param>
 [GenerateSerializer, Immutable, Alias("offering-count-change")]
 public sealed partial record OfferingCountChange(DateOnly Day, int? People);
 
 /// <summary>How many people came in a year that is over.</summary>
-/// <param name="Year">The year.</param>
 /// <param name="People">The sum of all days: somebody who came ten times counts ten times.</param>
 /// <param name="Days">The number of days that were counted.</param>
 [GenerateSerializer, Immutable, Alias("offering-year")]
@@ -172,7 +169,6 @@ public sealed partial record OfferingYear(int Year, int People, int Days);
 /// <summary>An offering, as returned to callers.</summary>
 /// <param name="Version">Increases with every change.</param>
 /// <param name="Owner">The centre that it belongs to.</param>
-/// <param name="State">Its state.</param>
 /// <param name="Facts">What the centre says about it.</param>
 /// <param name="Changed">When it last changed.</param>
 /// <param name="Years">

@@ -1,7 +1,6 @@
 namespace NetworkBackend.Offerings;
 
 /// <summary>The request to cancel single times of an offering, or to undo that.</summary>
-/// <param name="Times">The times.</param>
 /// <param name="IsCancelled">False to undo.</param>
 /// <param name="Reason">The public reason for a cancellation; null for none.</param>
 [GenerateSerializer, Immutable, Alias("time-cancellation")]

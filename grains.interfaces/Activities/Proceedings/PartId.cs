@@ -22,7 +22,6 @@ public readonly partial record struct PartId(string Value)
     private const string Questions = "groupwork/";
     private const string Tables = "/tables/";
 
-    /// <summary>The minutes.</summary>
     public static PartId Minutes { get; } = new("minutes");
 
     /// <summary>Returns the id of a group work question with its summary.</summary>

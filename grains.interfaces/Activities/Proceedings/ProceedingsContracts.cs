@@ -34,7 +34,6 @@ public sealed partial record PartText(
 public sealed partial record ReportFinding(string Id, FindingKind Kind, PartId Part, string Excerpt);
 
 /// <summary>A text without its body.</summary>
-/// <param name="Title">Its title.</param>
 /// <param name="Version">Starts at 1 and increases by 1 with every change.</param>
 /// <param name="Hash">
 /// The lower-case hexadecimal SHA-256 of the title, an empty line and the text, in UTF-8, as for sections of a
@@ -65,14 +64,12 @@ public sealed partial record PartView(PartSummary Part, string Text)
 
 /// <summary>A text for reuse elsewhere.</summary>
 /// <param name="Source">Its origin.</param>
-/// <param name="Title">Its title.</param>
 /// <param name="Text">The body.</param>
 /// <param name="Language">The language of the activity.</param>
 [GenerateSerializer, Immutable, Alias("quoted-part")]
 public sealed partial record QuotedPart(Provenance Source, string Title, string Text, string Language);
 
 /// <summary>A version in the history of a text.</summary>
-/// <param name="Number">The version number.</param>
 /// <param name="At">When it was written.</param>
 /// <param name="Person">The author; null for a machine client.</param>
 /// <param name="Organisation">The author's organisation.</param>
@@ -109,7 +106,6 @@ public sealed partial record PartRedaction(PartId Part, int? Version, string Rea
 public sealed partial record MinutesView(PartView Minutes, int Agreed, int Earlier, bool? YouAgreed);
 
 /// <summary>The origin of a reused text.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Part">The text's id.</param>
 /// <param name="Version">The version.</param>
 /// <param name="Hash">The hash of that version, which shows whether the text was changed later.</param>
@@ -117,7 +113,6 @@ public sealed partial record MinutesView(PartView Minutes, int Agreed, int Earli
 public sealed partial record Provenance(ActivityId Activity, PartId Part, int Version, string Hash);
 
 /// <summary>The text to reuse.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Part">The text's id.</param>
 /// <param name="Version">The version; null for the newest.</param>
 [GenerateSerializer, Immutable, Alias("part-source")]

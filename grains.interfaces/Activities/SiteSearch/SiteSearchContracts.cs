@@ -69,8 +69,6 @@ public sealed partial record SiteAnswer(string Words, DoorsFromPlace? Place, str
 
 /// <summary>What the site calls a need, such as loneliness.</summary>
 /// <param name="Bokmal">In Bokmål, as it stands within a sentence.</param>
-/// <param name="Nynorsk">In Nynorsk.</param>
-/// <param name="English">In English.</param>
 /// <param name="IsTopic">True if an offering can be about it, as with anxiety, but not with a meal.</param>
 [GenerateSerializer, Immutable, Alias("need-name")]
 public sealed partial record NeedName(string Bokmal, string Nynorsk, string English, bool IsTopic);

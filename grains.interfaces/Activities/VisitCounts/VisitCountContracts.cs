@@ -67,7 +67,6 @@ public sealed partial record VisitCountChange(VisitTally Tally, int? Visits)
 public sealed partial record VisitMonth(DateOnly First, int CountedDays, int? Visits, bool IsTotal);
 
 /// <summary>A centre's visits in one year.</summary>
-/// <param name="Year">The year.</param>
 /// <param name="Months">The visits to the house, for each month that has begun.</param>
 /// <param name="Counts">All numbers as they were entered, earliest first.</param>
 [GenerateSerializer, Immutable, Alias("visit-year")]

@@ -53,7 +53,6 @@ public enum MailState
 
 /// <summary>A silo, as the cluster knows it.</summary>
 /// <param name="Address">Its IP address and its port for other silos.</param>
-/// <param name="State">Its state.</param>
 /// <param name="Version">The release that it runs; null for one that does not say it.</param>
 /// <param name="Started">When its process started; null for a release that does not say it.</param>
 /// <param name="Grains">The number of its activations; null unless it is active.</param>

@@ -6,7 +6,6 @@ public enum FindingKind
     /// <summary>A national identity number; also D-, H-, FH- and DUF-numbers.</summary>
     IdentityNumber,
 
-    /// <summary>A bank account number.</summary>
     BankAccount,
 
     /// <summary>An e-mail address.</summary>

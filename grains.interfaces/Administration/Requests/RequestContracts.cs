@@ -6,8 +6,6 @@ using NetworkBackend.UnsavedTexts;
 namespace NetworkBackend.Requests;
 
 /// <summary>A registration with its activity.</summary>
-/// <param name="Activity">The activity.</param>
-/// <param name="Id">The registration.</param>
 [GenerateSerializer, Immutable, Alias("registration-place")]
 public sealed partial record RegistrationPlace(ActivityId Activity, RegistrationId Id);
 
@@ -20,7 +18,6 @@ public sealed partial record RegistrationPlace(ActivityId Activity, Registration
 public sealed partial record DataSubject(PersonId? Person, ImmutableArray<RegistrationPlace> Registrations);
 
 /// <summary>Somebody who was found.</summary>
-/// <param name="Name">The name.</param>
 /// <param name="Email">An e-mail address.</param>
 /// <param name="Phone">A telephone number, as it was typed.</param>
 /// <param name="Subject">What is stored about them.</param>

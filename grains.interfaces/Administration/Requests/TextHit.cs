@@ -55,13 +55,11 @@ public enum TextHitKind
     /// <summary>Answers in an activity's evaluation.</summary>
     EvaluationAnswer,
 
-    /// <summary>An offering.</summary>
     Offering,
 
     /// <summary>A part of a joint text.</summary>
     JointText,
 
-    /// <summary>A centre's profile.</summary>
     CentreProfile,
 
     /// <summary>The texts of a centre's opening hours.</summary>
@@ -81,7 +79,6 @@ public enum TextHitKind
 }
 
 /// <summary>A text that contains the name, e-mail address or telephone number that was searched for.</summary>
-/// <param name="Kind">What it is.</param>
 /// <param name="Item">The id of the item in which it is corrected or erased.</param>
 /// <param name="Title">The title of the item or file; empty if it has none.</param>
 /// <param name="Excerpts">The words around each match; empty if the caller may erase, but not read them.</param>
@@ -100,7 +97,6 @@ public sealed partial record TextHit(TextHitKind Kind, string Item, string Title
     [Id(2)]
     public PartId? ProceedingsPart { get; init; }
 
-    /// <summary>Which part of a joint text it is.</summary>
     [Id(3)]
     public TextPart? JointTextPart { get; init; }
 

@@ -30,7 +30,6 @@ public sealed partial record RestoreNote(
 
 /// <summary>What staff need to decide about a hidden text or attachment.</summary>
 /// <param name="Id">Names it in <see cref="IRestoresGrain.ShowAgain"/>.</param>
-/// <param name="Part">What is hidden.</param>
 /// <param name="Picture">The picture, if it is one.</param>
 /// <param name="File">The file, if it is one.</param>
 [GenerateSerializer, Immutable, Alias("hidden-note")]
@@ -62,6 +61,5 @@ public static class RestoreTaskTypes
     /// <summary>The address of their page within an organisation's desk.</summary>
     public const string Page = "gjenoppretting";
 
-    /// <summary>All of them.</summary>
     public static ImmutableArray<string> All { get; } = [Check, Contacts, Texts, ErasedWords];
 }

@@ -28,7 +28,6 @@ public enum ConsultationState
 }
 
 /// <summary>A document of a consultation.</summary>
-/// <param name="Title">Its title.</param>
 /// <param name="Url">An absolute http or https URL.</param>
 [GenerateSerializer, Immutable, Alias("consultation-document")]
 public sealed partial record ConsultationDocument(
@@ -63,10 +62,8 @@ public sealed partial record ConsultationPlan(
 );
 
 /// <summary>The description of a consultation.</summary>
-/// <param name="Title">The title.</param>
 /// <param name="Issuer">The authority that holds it, e.g. a ministry.</param>
 /// <param name="Reference">The authority's case number.</param>
-/// <param name="Documents">The consultation documents.</param>
 /// <param name="Questions">The questions to respond to.</param>
 [GenerateSerializer, Immutable, Alias("consultation-profile")]
 public sealed partial record ConsultationProfile(
@@ -130,7 +127,6 @@ public sealed partial record NewConsultation(
 }
 
 /// <summary>Changes to a consultation. Null fields stay unchanged.</summary>
-/// <param name="Title">The title.</param>
 /// <param name="Issuer">The authority that holds it.</param>
 /// <param name="Reference">The authority's case number.</param>
 /// <param name="Deadline">The last instant to respond; the reminders move with it.</param>
@@ -189,7 +185,6 @@ public sealed partial record ConsultationChange(
 /// <param name="Version">
 /// Increases with every change to it or its response; 0 for callers who do not participate.
 /// </param>
-/// <param name="State">Its lifecycle state.</param>
 /// <param name="Owner">The centre that added it.</param>
 /// <param name="Profile">Its description.</param>
 /// <param name="Deadline">The last instant to respond.</param>

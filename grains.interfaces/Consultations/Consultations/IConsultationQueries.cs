@@ -81,8 +81,6 @@ public interface IConsultationQueries : IGrainWithStringKey
 /// <summary>A joint response in the list of those that were submitted.</summary>
 /// <param name="Consultation">The consultation that it responds to.</param>
 /// <param name="Title">The title of the consultation.</param>
-/// <param name="Issuer">Its issuer.</param>
-/// <param name="Submitted">When it was submitted.</param>
 /// <param name="Changed">When the consultation or the submission last changed.</param>
 /// <param name="Centres">The organisations that signed it.</param>
 [GenerateSerializer, Immutable, Alias("submitted-response")]
@@ -113,7 +111,6 @@ public sealed partial record SubmittedResponse(
 }
 
 /// <summary>A consultation that is not closed, for feeds and calendars.</summary>
-/// <param name="Registered">When it was registered.</param>
 /// <param name="Changed">When it last changed in public.</param>
 [GenerateSerializer, Immutable, Alias("current-consultation")]
 public sealed partial record CurrentConsultation(

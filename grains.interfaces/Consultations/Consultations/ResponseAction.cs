@@ -6,7 +6,6 @@ public enum ResponseAction
     /// <summary>Write or correct at least one section.</summary>
     WriteSection,
 
-    /// <summary>Add a section.</summary>
     AddSection,
 
     /// <summary>Move and delete sections, and bring them back.</summary>
@@ -42,7 +41,6 @@ public enum ResponseAction
     /// <summary>Record the receipt and the outcome.</summary>
     ChangeSubmission,
 
-    /// <summary>Add a party.</summary>
     AddParty,
 
     /// <summary>Make another party the lead.</summary>

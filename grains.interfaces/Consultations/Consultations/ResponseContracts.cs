@@ -22,10 +22,8 @@ public enum ResponseState
     /// <summary>The quorum is reached; the response can be submitted.</summary>
     Ready,
 
-    /// <summary>Submitted.</summary>
     Submitted,
 
-    /// <summary>Abandoned.</summary>
     Abandoned,
 }
 
@@ -57,10 +55,8 @@ public enum Verdict
     /// <summary>Dissents, with a statement.</summary>
     Dissent,
 
-    /// <summary>Abstains.</summary>
     Abstain,
 
-    /// <summary>Has no comments.</summary>
     NoComment,
 }
 
@@ -72,7 +68,6 @@ public enum Verdict
 public sealed partial record Quorum(int AtLeast, ImmutableArray<OrganisationId> MustSign, IfMissed IfMissed);
 
 /// <summary>The request to start a response.</summary>
-/// <param name="Lead">The lead centre.</param>
 /// <param name="Centres">All participating centres. The lead is always included.</param>
 /// <param name="Language">The language of the text: <c>nb</c>, <c>nn</c> or <c>en</c>.</param>
 /// <param name="Quorum">The signatures that it requires.</param>
@@ -150,7 +145,6 @@ public sealed partial record SectionText(
 
 /// <summary>A section without its text.</summary>
 /// <param name="Number">Counts from 1.</param>
-/// <param name="Title">Its title.</param>
 /// <param name="Contributors">The organisations whose staff may edit it, besides the lead.</param>
 /// <param name="Version">Starts at 1 and increases by 1 with every change.</param>
 /// <param name="Hash">
@@ -244,7 +238,6 @@ public sealed partial record GivenVerdict(
 public sealed partial record ReadSection(int Number, string Hash);
 
 /// <summary>A centre's verdict.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Verdict">The verdict; <see cref="Verdict.None"/> if none is given.</param>
 /// <param name="HasAnswered">True if the centre has given a verdict.</param>
 /// <param name="At">When it was given.</param>
@@ -274,8 +267,6 @@ public sealed partial record VerdictView(
 /// <summary>A joint response, as returned to participants.</summary>
 /// <param name="Consultation">The consultation that it responds to.</param>
 /// <param name="Version">The version of consultation and response together.</param>
-/// <param name="State">Its state.</param>
-/// <param name="Lead">The lead centre.</param>
 /// <param name="Centres">All participating centres, the lead first.</param>
 /// <param name="Language">The language of the text.</param>
 /// <param name="Quorum">The signatures that it requires.</param>

@@ -5,7 +5,6 @@ namespace NetworkBackend.Attention;
 /// <summary>How often somebody gets e-mail about open tasks.</summary>
 public enum MailPace
 {
-    /// <summary>Never.</summary>
     Never,
 
     /// <summary>Once a day, in the morning, if there are new tasks.</summary>

@@ -11,7 +11,6 @@ public sealed partial record NewSignInAddress(string Address, string Language);
 /// <summary>A confirmed sign-in address.</summary>
 /// <param name="Person">The person whom it signs in.</param>
 /// <param name="Address">The address, in lower case.</param>
-/// <param name="Confirmed">When it was confirmed.</param>
 /// <param name="IsPublic">True if the organisation has since published the address. It gets no links meanwhile.</param>
 [GenerateSerializer, Immutable, Alias("sign-in-address-view")]
 public sealed partial record SignInAddressView(

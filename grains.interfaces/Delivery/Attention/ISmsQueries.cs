@@ -16,14 +16,12 @@ public interface ISmsQueries : IGrainWithStringKey
 }
 
 /// <summary>Asks for the text messages about an activity.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Recipients">Its participants who are to be told something.</param>
 /// <param name="Sender">The first name that signs each text; null for none.</param>
 [GenerateSerializer, Immutable, Alias("sms-query")]
 public sealed partial record SmsQuery(ActivityId Activity, ImmutableArray<SmsRecipient> Recipients, string? Sender);
 
 /// <summary>A participant, and what they have not heard.</summary>
-/// <param name="Registration">The registration.</param>
 /// <param name="Change">The changes; null for none.</param>
 /// <param name="HasMessage">True if the organisers have sent a message.</param>
 [GenerateSerializer, Immutable, Alias("sms-recipient")]

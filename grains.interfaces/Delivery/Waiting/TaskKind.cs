@@ -40,7 +40,6 @@ public enum TaskPage
     /// <summary>The centre's own details.</summary>
     CentreProfile,
 
-    /// <summary>The opening hours.</summary>
     Hours,
 
     /// <summary>The sources of imported news.</summary>
@@ -49,7 +48,6 @@ public enum TaskPage
     /// <summary>What to check after a restore.</summary>
     Restore,
 
-    /// <summary>The API keys.</summary>
     Keys,
 
     /// <summary>The calendar that the centre follows.</summary>

@@ -14,11 +14,9 @@ namespace NetworkBackend.Waiting;
 /// <param name="Type">The type: one of <see cref="WaitingTypes"/>.</param>
 /// <param name="Title">The title of the update, consultation or activity, or the label of the source.</param>
 /// <param name="Deadline">The deadline, if there is one.</param>
-/// <param name="Activity">The activity.</param>
 /// <param name="AskedBy">The organisation that requested it; null if none did.</param>
 /// <param name="Version">The version of the update to answer to; null for other tasks.</param>
 /// <param name="Section">The number of the section of the joint response, if the task is about one.</param>
-/// <param name="Offering">The offering.</param>
 [GenerateSerializer, Immutable, Alias("waiting-task")]
 public sealed partial record WaitingTask(
     string Type,

@@ -14,7 +14,6 @@ public enum WebhookState
     /// <summary>No webhook with this id exists.</summary>
     Unknown,
 
-    /// <summary>Active.</summary>
     Active,
 
     /// <summary>
@@ -29,7 +28,6 @@ public enum DeliveryState
     /// <summary>Waiting for its first attempt or a retry.</summary>
     Pending,
 
-    /// <summary>Delivered.</summary>
     Delivered,
 
     /// <summary>Failed after the maximum number of attempts.</summary>
@@ -65,16 +63,13 @@ public sealed partial record WebhookChange(
 );
 
 /// <summary>A webhook, as returned to its organisation.</summary>
-/// <param name="Id">Which.</param>
 /// <param name="Version">Increases with every change.</param>
 /// <param name="Organisation">The organisation that owns it; null for the operator's own.</param>
 /// <param name="Address">The URL to call.</param>
 /// <param name="Types">The event types to deliver; empty for all.</param>
-/// <param name="State">Its state.</param>
 /// <param name="Reason">
 /// The reason if it was disabled automatically: <c>gone</c> or <c>failing</c>; null otherwise.
 /// </param>
-/// <param name="Registered">When it was registered.</param>
 /// <param name="Secret">The secret that signs deliveries; only in the response to the request that created it.</param>
 /// <param name="BothUntil">
 /// Until when deliveries are also signed with the previous secret; null if there is none.
@@ -119,12 +114,6 @@ public sealed partial record WebhookView(
 /// <summary>A delivery to a webhook.</summary>
 /// <param name="Id">The message id, the same for every attempt.</param>
 /// <param name="Seq">The position in the change log; 0 for a test event.</param>
-/// <param name="Type">The event type.</param>
-/// <param name="Resource">The type of resource.</param>
-/// <param name="ResourceId">The id of the resource.</param>
-/// <param name="State">Its state.</param>
-/// <param name="Created">When it was created.</param>
-/// <param name="Attempts">The number of attempts.</param>
 /// <param name="Attempted">When it was last attempted.</param>
 /// <param name="Next">
 /// When it is sent next, after a pause of the webhook and earlier deliveries of its resource; null if it is not.

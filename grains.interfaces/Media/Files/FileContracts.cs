@@ -18,7 +18,6 @@ public enum FileReading
     /// <summary>A part: it is too long or damaged, or has pages that are pictures.</summary>
     Beginning,
 
-    /// <summary>Everything.</summary>
     Everything,
 }
 

@@ -19,10 +19,8 @@ public sealed partial record Photo(OrganisationId Owner, string Pixels)
 /// <summary>Where an item has a photo.</summary>
 public enum PhotoPlace
 {
-    /// <summary>In an update.</summary>
     Update,
 
-    /// <summary>In an activity.</summary>
     Activity,
 
     /// <summary>On a centre's page.</summary>
@@ -31,7 +29,6 @@ public enum PhotoPlace
     /// <summary>As the logo of a centre or a member.</summary>
     OrganisationLogo,
 
-    /// <summary>As the logo of a network.</summary>
     NetworkLogo,
 }
 

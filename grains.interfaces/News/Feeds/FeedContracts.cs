@@ -20,7 +20,6 @@ public sealed partial record EntryText(string Language, string Title, string Sum
 /// <param name="Revised">When this revision was published; null for the first.</param>
 /// <param name="Owner">The centre that owns it.</param>
 /// <param name="Centres">All centres that publish it, the owner first.</param>
-/// <param name="Tags">Its tags.</param>
 /// <param name="PinnedUntil">When its pin expires; null if not pinned.</param>
 /// <param name="IsImported">True if it was imported from an external source.</param>
 /// <param name="Stands">
@@ -79,7 +78,6 @@ public sealed partial record FeedWindow(
 );
 
 /// <summary>A page of a selection of news.</summary>
-/// <param name="Entries">The entries.</param>
 /// <param name="Next">
 /// The cursor of the next page, with the time at which the last entry entered the selection; null on the last.
 /// </param>

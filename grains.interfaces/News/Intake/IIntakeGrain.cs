@@ -118,7 +118,6 @@ public sealed partial record IncomingItem(
 /// <summary>What identifies a post on its own website.</summary>
 /// <param name="Update">The id that it has here, or would get.</param>
 /// <param name="Address">Its URL there.</param>
-/// <param name="Title">Its title.</param>
 /// <param name="Published">When it was published there.</param>
 [GenerateSerializer, Immutable, Alias("original-post")]
 public sealed partial record OriginalPost(UpdateId Update, string? Address, string Title, DateTimeOffset? Published)

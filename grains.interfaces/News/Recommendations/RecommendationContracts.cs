@@ -7,7 +7,6 @@ namespace NetworkBackend.Recommendations;
 /// <summary>What a service says it will do about a recommendation.</summary>
 public enum ServiceAnswer
 {
-    /// <summary>It will do it.</summary>
     WillDo,
 
     /// <summary>It will do a part of it.</summary>

@@ -3,8 +3,6 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Sources;
 
 /// <summary>An imported update that is missing on its website, or is a reader's comment.</summary>
-/// <param name="Update">The update.</param>
-/// <param name="Title">Its title.</param>
 /// <param name="Language">The language of the title.</param>
 /// <param name="Date">When it was published, or else imported.</param>
 [GenerateSerializer, Immutable, Alias("post-to-review")]

@@ -76,7 +76,6 @@ public sealed partial record SourceChange(
 /// <param name="IsHeld">True if new items stay drafts until the centre's staff publish them.</param>
 /// <param name="State">Its health.</param>
 /// <param name="Reason">The error code if it fails, is empty, or its server stopped it; null otherwise.</param>
-/// <param name="Registered">When it was registered.</param>
 [GenerateSerializer, Immutable, Alias("source-view")]
 public sealed partial record SourceView(
     SourceId Id,
@@ -109,7 +108,6 @@ public sealed partial record SourceView(
 }
 
 /// <summary>The polling status of a source.</summary>
-/// <param name="State">Its health.</param>
 /// <param name="LastAttempt">When it was last polled; null for never.</param>
 /// <param name="LastSuccess">When a poll last succeeded.</param>
 /// <param name="LastError">The error of the last failed poll; null after a success.</param>

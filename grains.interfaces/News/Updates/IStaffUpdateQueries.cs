@@ -12,7 +12,6 @@ public enum UpdateStatus
     /// <summary>A draft that will be published at a scheduled time.</summary>
     Planned,
 
-    /// <summary>Published.</summary>
     Published,
 
     /// <summary>Withdrawn; its text still exists.</summary>
@@ -49,7 +48,6 @@ public sealed partial record StaffUpdateFilter(
 }
 
 /// <summary>An update in the list for staff.</summary>
-/// <param name="Id">The update.</param>
 /// <param name="Owner">The centre that owns it.</param>
 /// <param name="Title">Its title in the first language; null if all texts are erased.</param>
 /// <param name="Writer">

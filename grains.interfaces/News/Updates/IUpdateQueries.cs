@@ -9,7 +9,6 @@ namespace NetworkBackend.Updates;
 /// <summary>Selects updates. Null matches any.</summary>
 /// <param name="Owner">Owned by this centre.</param>
 /// <param name="Centre">Published or co-published by this centre.</param>
-/// <param name="Network">In this network.</param>
 /// <param name="Topic">With this topic.</param>
 /// <param name="Tag">With this tag.</param>
 /// <param name="State">In this state. Updates that the caller may not see are never listed.</param>

@@ -32,7 +32,6 @@ public enum MediaKind
 
 /// <summary>A film or sound on another website. Readers go there; nothing is loaded from it here.</summary>
 /// <param name="Kind">Film or sound.</param>
-/// <param name="Url">Its URL.</param>
 /// <param name="Seconds">Its length; null if it is unknown.</param>
 /// <param name="HasCaptions">True if it has captions, or a text of what is said; null if that is unknown.</param>
 /// <param name="MediaType">The media type, if the URL is the file itself, as in podcasts.</param>

@@ -37,7 +37,6 @@ public enum UpdateState
 
 /// <summary>An update, as returned to the caller.</summary>
 /// <param name="Version">Increases with every visible change; the source of the <c>ETag</c>.</param>
-/// <param name="State">Its lifecycle state.</param>
 /// <param name="Owner">The centre that owns it.</param>
 /// <param name="Revision">Starts at 1 and increases with every change of the content.</param>
 /// <param name="Content">Its content, without redacted texts.</param>
@@ -45,17 +44,13 @@ public enum UpdateState
 /// <param name="Centres">
 /// The centres whose consent the caller may know; for the public, the owner and those that accepted.
 /// </param>
-/// <param name="Created">When it was created.</param>
 /// <param name="PublishAt">When it will be published automatically.</param>
 /// <param name="Missed">The error code if its scheduled publication failed.</param>
 /// <param name="Published">When it was first published.</param>
 /// <param name="Revised">When the last revision was published; null for the first.</param>
-/// <param name="Withdrawn">When it was withdrawn.</param>
-/// <param name="Reason">The reason for the withdrawal.</param>
 /// <param name="Full">True if the view includes more than the public sees.</param>
 /// <param name="Source">The minutes or materials that it reuses.</param>
 /// <param name="Imported">The origin of an imported update.</param>
-/// <param name="MergedInto">The update that it was merged into.</param>
 [GenerateSerializer, Immutable, Alias("update-view")]
 public sealed partial record UpdateView(
     UpdateId Id,

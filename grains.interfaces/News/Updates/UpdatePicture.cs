@@ -4,7 +4,6 @@ using NetworkBackend.Pictures;
 namespace NetworkBackend.Updates;
 
 /// <summary>A picture of an update. Its alternative text belongs to the picture itself.</summary>
-/// <param name="Id">The picture.</param>
 /// <param name="Caption">The text below the picture.</param>
 /// <param name="Credit">Who took or made the picture.</param>
 [GenerateSerializer, Immutable, Alias("update-picture")]
@@ -14,7 +13,6 @@ public sealed partial record UpdatePicture(
     [Text(200, ErasedBy.Redaction, Public = true)] string? Credit = null
 )
 {
-    /// <summary>The most pictures of an update.</summary>
     public const int Most = 30;
 }
 

@@ -15,7 +15,6 @@ public enum CentreKind
     /// <summary>A regional centre, a hub of the national network.</summary>
     Regional,
 
-    /// <summary>A local centre.</summary>
     Local,
 }
 
@@ -49,7 +48,6 @@ public sealed partial record CentreContact(
 /// <summary>
 /// A new telephone number or address of a centre. Null keeps the current one, and an empty text removes it.
 /// </summary>
-/// <param name="Telephone">The telephone number.</param>
 /// <param name="Address">The visiting address.</param>
 [GenerateSerializer, Immutable, Alias("contact-change")]
 public sealed partial record ContactChange(string? Telephone = null, string? Address = null)
@@ -60,12 +58,10 @@ public sealed partial record ContactChange(string? Telephone = null, string? Add
 
 /// <summary>A centre's profile.</summary>
 /// <param name="Kind">Regional or local.</param>
-/// <param name="Name">The name.</param>
 /// <param name="Summary">A description.</param>
 /// <param name="Place">Its location.</param>
 /// <param name="Region">The region that it serves.</param>
 /// <param name="Site">The URL of its own website, http or https.</param>
-/// <param name="Values">Its values.</param>
 /// <param name="Board">Its user board.</param>
 /// <param name="Contact">
 /// Contact details. In a change, null keeps the current ones and <see cref="CentreContact.None"/> removes them.
@@ -124,7 +120,6 @@ public sealed partial record CentreView(
 /// <summary>A notification for a centre, about a consultation, an activity, a source or a webhook.</summary>
 /// <param name="Seq">The position in the global sequence of changes.</param>
 /// <param name="Type">The event type, e.g. <c>response.reminder</c>.</param>
-/// <param name="Activity">The activity.</param>
 /// <param name="At">When it happened.</param>
 /// <param name="Sections">The sections of the response that it concerns; empty for the whole response.</param>
 /// <param name="Update">The update that was imported from the source; null if it concerns the source itself.</param>

@@ -40,7 +40,6 @@ public enum KeyPurpose
 /// <param name="Scopes">
 /// Limits beyond the role; empty for no limit, <see cref="Caller.NoPermissions"/> for a key without permissions.
 /// </param>
-/// <param name="Expires">When it expires.</param>
 /// <param name="Purpose">The purpose; null for a machine client's API key.</param>
 [GenerateSerializer, Immutable, Alias("key-request")]
 public sealed partial record KeyRequest(
@@ -78,8 +77,6 @@ public sealed partial record KeyMaker(PersonId? Leader);
 /// <summary>A key without its secret.</summary>
 /// <param name="Id">Its public id.</param>
 /// <param name="Request">Its permissions.</param>
-/// <param name="Issued">When it was issued.</param>
-/// <param name="Revoked">When it was revoked.</param>
 /// <param name="Secret">The complete key; only in the response to the request that issued it.</param>
 /// <param name="IssuedBy">The person who issued it; null for a machine client or the installation itself.</param>
 /// <param name="LastUsed">When it last authenticated a request, to the hour; null for never.</param>

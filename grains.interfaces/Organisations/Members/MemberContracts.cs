@@ -12,7 +12,6 @@ public readonly partial record struct OrganisationId(string Value);
 /// <summary>A member organisation's profile.</summary>
 /// <param name="Kind">One of <c>municipality health-trust user-organisation carer-organisation competence-centre
 /// education state-administrator ngo centre</c>.</param>
-/// <param name="Name">The name.</param>
 /// <param name="OrganisationNumber">Nine digits with a modulus-11 check digit, without spaces.</param>
 /// <param name="Municipality">The municipality number: four digits as text, with its leading zero.</param>
 /// <param name="MunicipalityFrom">The first day on which that number applies; null if unknown or unlimited.</param>

@@ -1,7 +1,6 @@
 namespace NetworkBackend.Networks;
 
 /// <summary>Whether a centre keeps its information up. It names no person.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="LastPost">The date of its newest public update; null if it has none.</param>
 /// <param name="HoursChecked">When its opening hours were last confirmed; null for never.</param>
 /// <param name="HaveHoursLapsed">True if the site has stopped showing its hours, and says to ring first.</param>

@@ -19,19 +19,16 @@ public enum SyncResult
     /// <summary>The operator added a membership that both sides had agreed on elsewhere.</summary>
     Added,
 
-    /// <summary>The member's role was changed.</summary>
     RoleChanged,
 
     /// <summary>Nothing had to change.</summary>
     Unchanged,
 
-    /// <summary>The change was refused.</summary>
     Refused,
 }
 
 /// <summary>An entry and its result.</summary>
 /// <param name="Member">The organisation.</param>
-/// <param name="Result">The result.</param>
 /// <param name="State">The state of the membership afterwards.</param>
 /// <param name="Role">Its role afterwards; null if there is no membership.</param>
 /// <param name="Code">The refusal's code, for <see cref="SyncResult.Refused"/>.</param>

@@ -24,7 +24,6 @@ public enum NetworkKind
 
 /// <summary>A network's profile.</summary>
 /// <param name="Kind">The type.</param>
-/// <param name="Name">The name.</param>
 /// <param name="From">Its first day.</param>
 /// <param name="To">Its last day; required for a learning network.</param>
 /// <param name="Purpose">What the network is for. A change erases the earlier text.</param>
@@ -93,7 +92,6 @@ public sealed partial record MembershipPeriod(DateOnly Since, DateOnly? Until);
 /// <param name="Member">The organisation.</param>
 /// <param name="Version">Increases with every change.</param>
 /// <param name="Role"><c>coordinator</c>, <c>member</c>, <c>observer</c> or <c>supporter</c>.</param>
-/// <param name="State">Its state.</param>
 /// <param name="Since">The day it became active.</param>
 /// <param name="Until">The day it ended.</param>
 [GenerateSerializer, Immutable, Alias("membership-view")]
@@ -134,7 +132,6 @@ public sealed partial record MembershipView(
 public sealed partial record RecordedYes(bool TakesPart);
 
 /// <summary>The relation of an organisation to a network.</summary>
-/// <param name="Id">The network.</param>
 /// <param name="Exists">True if the network exists.</param>
 /// <param name="IsClosed">True after its last day.</param>
 /// <param name="IsMember">True if the organisation is a member now.</param>
@@ -162,7 +159,6 @@ public sealed partial record NetworkRemoval(
 );
 
 /// <summary>Selects memberships of a network. Null matches any.</summary>
-/// <param name="State">In this state.</param>
 /// <param name="Role">With this role.</param>
 [GenerateSerializer, Immutable, Alias("membership-filter")]
 public sealed partial record MembershipFilter(MembershipState? State, string? Role)
@@ -173,7 +169,6 @@ public sealed partial record MembershipFilter(MembershipState? State, string? Ro
 }
 
 /// <summary>A current or former member of a network.</summary>
-/// <param name="Organisation">The organisation.</param>
 /// <param name="Name">Its current name.</param>
 /// <param name="Kind">Its current kind; <c>centre</c> for a centre.</param>
 /// <param name="Role">Its current or last role.</param>

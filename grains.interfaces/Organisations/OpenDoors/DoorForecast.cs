@@ -1,13 +1,11 @@
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>The doors of all centres from a moment on, until the first of them changes.</summary>
-/// <param name="From">The moment.</param>
 /// <param name="Doors">The doors, open ones first.</param>
 [GenerateSerializer, Immutable, Alias("doors-from-moment")]
 public sealed partial record DoorsFromMoment(DateTimeOffset From, ImmutableArray<Door> Doors);
 
 /// <summary>Where a centre is, and its hours in the days to come.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Days">Two weeks from the first day of the forecast on; empty if nobody has written its hours.</param>
 /// <param name="Exceptions">Announced days within two months that differ from other weeks.</param>
 /// <param name="Checked">When somebody last checked the hours; null for never.</param>

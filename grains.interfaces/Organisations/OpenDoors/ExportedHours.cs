@@ -1,7 +1,6 @@
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>A centre's opening hours in an export.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Hours">Its current hours.</param>
 [GenerateSerializer, Immutable, Alias("exported-hours")]
 public sealed partial record ExportedHours(OrganisationId Centre, HoursView Hours);

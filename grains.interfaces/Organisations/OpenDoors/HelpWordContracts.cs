@@ -8,7 +8,6 @@ public enum HelpKind
     /// <summary>A telephone number, to be tapped.</summary>
     Telephone,
 
-    /// <summary>A centre.</summary>
     Centre,
 
     /// <summary>A page of the site, or another website.</summary>
@@ -16,7 +15,6 @@ public enum HelpKind
 }
 
 /// <summary>Help that somebody is shown above the results of a search, in the language of the page.</summary>
-/// <param name="Kind">What it is.</param>
 /// <param name="Target">
 /// The number as people write it, e.g. <c>116 123</c>; the id of a centre; or a path such as <c>/sentre</c>, or a
 /// complete URL.
@@ -36,7 +34,6 @@ public sealed partial record FoundHelp(
 );
 
 /// <summary>Something that help words lead to.</summary>
-/// <param name="Kind">What it is.</param>
 /// <param name="Target">As in <see cref="FoundHelp"/>.</param>
 /// <param name="Title">Its name in Bokmål.</param>
 /// <param name="Text">More about it, in Bokmål; may be empty.</param>

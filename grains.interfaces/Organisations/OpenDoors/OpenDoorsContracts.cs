@@ -21,10 +21,8 @@ public enum DoorState
     /// <summary>Nobody has said, or nobody has checked it for 60 days: ring before you come.</summary>
     RingFirst,
 
-    /// <summary>Open now.</summary>
     Open,
 
-    /// <summary>Opens later today.</summary>
     OpensLater,
 
     /// <summary>Was open today.</summary>
@@ -39,12 +37,10 @@ public enum DoorState
 
 /// <summary>An opening, in Norwegian local time.</summary>
 /// <param name="Opens">When the door opens.</param>
-/// <param name="Closes">When it closes.</param>
 [GenerateSerializer, Immutable, Alias("opening")]
 public sealed partial record Opening(DateTimeOffset Opens, DateTimeOffset Closes);
 
 /// <summary>The opening hours of one day.</summary>
-/// <param name="Date">The day.</param>
 /// <param name="Openings">When it is open, earliest first; empty when it is closed.</param>
 /// <param name="Reason">
 /// Why it differs from other weeks, e.g. the name of a public holiday; null if it does not.
@@ -65,13 +61,11 @@ public sealed partial record DoorDay(
 );
 
 /// <summary>Another centre that people can call.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Telephone">Its telephone number as people write it.</param>
 [GenerateSerializer, Immutable, Alias("other-telephone")]
 public sealed partial record OtherTelephone(OrganisationId Centre, string Telephone);
 
 /// <summary>A centre's door at a moment.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="State">What to say about it.</param>
 /// <param name="Opening">
 /// The opening that the state is about: the current one, today's next or last one; null for the other states. It may
@@ -184,7 +178,6 @@ public sealed partial record DoorsFromPlace(
 );
 
 /// <summary>A centre's opening hours as one line.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Text">In Bokmål, e.g. <c>Mandag til fredag kl. 8–15.30</c>.</param>
 [GenerateSerializer, Immutable, Alias("hours-line")]
 public sealed partial record HoursLine(OrganisationId Centre, string Text);

@@ -5,8 +5,6 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>An occurrence to which people can just come, with no more than a list of doors shows.</summary>
-/// <param name="Starts">The start.</param>
-/// <param name="Ends">The end.</param>
 /// <param name="Titles">Its title in each language, without a body.</param>
 /// <param name="ForWhom">Whom it is for; empty if it names no audience.</param>
 /// <param name="Owner">Its owner, who may have borrowed the house.</param>

@@ -7,7 +7,6 @@ namespace NetworkBackend.Persons;
 /// <param name="Details">Name and e-mail address.</param>
 /// <param name="Authority">The organisation and the role.</param>
 /// <param name="Link">The id that their sign-in link gets.</param>
-/// <param name="LinkLabel">Its label.</param>
 [GenerateSerializer, Immutable, Alias("new-colleague")]
 public sealed partial record NewColleague(
     PersonId Person,

@@ -15,7 +15,6 @@ public readonly partial record struct PersonId(string Value);
 public readonly partial record struct SignInAddressId(string Value);
 
 /// <summary>A person's details. Stored outside of the journal, so that they can be erased.</summary>
-/// <param name="Name">The name.</param>
 /// <param name="Email">E-mail address, if given.</param>
 [GenerateSerializer, Immutable, Alias("person-details")]
 public sealed partial record PersonDetails(
@@ -30,7 +29,6 @@ public sealed partial record PersonDetails(
 public sealed partial record PersonCorrection(string? Name, string? Email);
 
 /// <summary>A person's role in an organisation.</summary>
-/// <param name="Organisation">The organisation.</param>
 [GenerateSerializer, Immutable, Alias("authority")]
 public sealed partial record Authority(OrganisationId Organisation, Role Role);
 
@@ -51,7 +49,6 @@ public sealed partial record StaffAccount(PersonId Person, OrganisationId Organi
 
 /// <summary>A link to an external identity provider.</summary>
 /// <param name="Issuer">The provider's name in this installation's configuration.</param>
-/// <param name="Linked">When it was linked.</param>
 /// <param name="With">The API key that linked it. A key links one identity of an issuer.</param>
 [GenerateSerializer, Immutable, Alias("linked-identity")]
 public sealed partial record LinkedIdentity(string Issuer, DateTimeOffset Linked, KeyId? With = null);
@@ -69,7 +66,6 @@ public sealed partial record IdentityLink(PersonId Person, OrganisationId? Organ
 }
 
 /// <summary>A person.</summary>
-/// <param name="Id">The id.</param>
 /// <param name="Version">Increases with every change.</param>
 /// <param name="Details">Name and e-mail address; null after erasure.</param>
 /// <param name="Authorities">The organisations that the person acts for, with roles.</param>
@@ -134,8 +130,6 @@ public sealed partial record PersonExport(
 public sealed partial record PersonSignInAddress(OrganisationId Organisation, string Address);
 
 /// <summary>A person's registration for an activity.</summary>
-/// <param name="Activity">The activity.</param>
-/// <param name="Registration">The registration.</param>
 /// <param name="Organisation">The organisation that they said they come from.</param>
 [GenerateSerializer, Immutable, Alias("person-registration")]
 public sealed partial record PersonRegistration(

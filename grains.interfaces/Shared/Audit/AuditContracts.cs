@@ -5,7 +5,6 @@ namespace NetworkBackend.Audit;
 /// <summary>Selects audit entries. All conditions must match.</summary>
 /// <param name="Stream">Of one resource: its kind, a slash and its id, e.g. <c>update/upd-…</c>.</param>
 /// <param name="Organisation">By this organisation, or to its own resources.</param>
-/// <param name="Person">By this person.</param>
 /// <param name="Type">Of this event type, e.g. <c>update.published</c>.</param>
 /// <param name="From">At or after this time.</param>
 /// <param name="To">Before this time.</param>

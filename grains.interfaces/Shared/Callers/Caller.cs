@@ -83,7 +83,6 @@ public sealed partial record Caller(
     [Id(3)]
     public bool HasKeyOfFormerLeader { get; init; }
 
-    /// <summary>True for operators.</summary>
     public bool IsOperator => Role == Role.Operator;
 
     /// <summary>

@@ -12,7 +12,6 @@ public class IdFormatAttribute(string description, string pattern, string exampl
     /// <summary>The format as a regular expression for the whole text.</summary>
     public string Pattern => pattern;
 
-    /// <summary>An example.</summary>
     public string Example => example;
 }
 

@@ -11,7 +11,6 @@ public interface IErasesAgain : IGrainWithStringKey
     /// id.
     /// </summary>
     /// <param name="command">Its id and caller.</param>
-    /// <param name="hashes">The hashes of the texts.</param>
     /// <param name="reason">Why. It stays readable.</param>
     /// <param name="cancellation">Stops waiting.</param>
     [Alias("erase-again")]
@@ -33,7 +32,6 @@ public interface IErasesAgain : IGrainWithStringKey
     /// Returns a part that a restore has hidden; null if it is no longer hidden. Whoever calls this has checked that
     /// the reader has a task about it.
     /// </summary>
-    /// <param name="key">The part's key.</param>
     /// <param name="version">The last version of the item that showed it.</param>
     /// <param name="cancellation">Stops waiting.</param>
     [Alias("find-hidden-part")]
@@ -41,7 +39,6 @@ public interface IErasesAgain : IGrainWithStringKey
 
     /// <summary>Puts such a part back. Refused as stale if somebody has written it meanwhile.</summary>
     /// <param name="command">Its id and caller, who has a task about the part.</param>
-    /// <param name="key">The part's key.</param>
     /// <param name="version">The last version of the item that showed it.</param>
     /// <param name="correctedText">Its text from now on; null for a part that cannot be corrected.</param>
     /// <param name="cancellation">Stops waiting.</param>

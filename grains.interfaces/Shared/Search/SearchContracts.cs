@@ -6,16 +6,12 @@ namespace NetworkBackend.Search;
 /// <summary>The type of a search result.</summary>
 public enum ThingKind
 {
-    /// <summary>An update.</summary>
     Update,
 
-    /// <summary>A centre.</summary>
     Centre,
 
-    /// <summary>A network.</summary>
     Network,
 
-    /// <summary>An activity.</summary>
     Activity,
 
     /// <summary>A public consultation.</summary>

@@ -18,7 +18,6 @@ public sealed partial record Selection
     [Id(0)]
     public ImmutableArray<OrganisationId> Centres { get; init; } = [];
 
-    /// <summary>Its networks.</summary>
     [Id(1)]
     public ImmutableArray<NetworkId> Networks { get; init; } = [];
 

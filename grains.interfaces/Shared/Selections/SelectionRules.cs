@@ -8,7 +8,6 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Selections;
 
 /// <summary>Says which parts of a selection apply to a kind of list.</summary>
-/// <param name="Parameters">The names of the parameters.</param>
 public sealed record SelectionRules(params ImmutableArray<string> Parameters)
 {
     // csharpier-ignore

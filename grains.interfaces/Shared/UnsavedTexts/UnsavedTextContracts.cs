@@ -66,7 +66,6 @@ public enum EndOfText
     /// <summary>The form was shown again, and the text is kept under the number of that page.</summary>
     Moved,
 
-    /// <summary>It was saved.</summary>
     Saved,
 
     /// <summary>It was erased.</summary>

@@ -17,7 +17,6 @@ public enum WeekOfMonth
 
 /// <summary>A time of day that returns on some weekdays, in Norwegian local time.</summary>
 /// <param name="Days">The weekdays on which it starts.</param>
-/// <param name="Starts">When it starts.</param>
 /// <param name="Ends">When it ends; on the next day unless this is later than <paramref name="Starts"/>.</param>
 /// <param name="Every">
 /// 1 for every week, 2 for every second week, counted from the week of <see cref="From"/>, or else of
@@ -51,7 +50,6 @@ public sealed partial record WeeklyTime(
 /// <summary>
 /// From when to when. It belongs to the day on which it starts. From midnight to midnight is around the clock.
 /// </summary>
-/// <param name="Starts">When it starts.</param>
 /// <param name="Ends">When it ends; on the next day unless this is later than <paramref name="Starts"/>.</param>
 /// <param name="Overnight">
 /// True if somebody has confirmed that it ends on the next day. Only a time that <see cref="LooksLikeSlip"/> needs
@@ -129,7 +127,6 @@ public sealed partial record WeeklyException(
     [JsonIgnore]
     public bool IsClosing => Times.IsEmpty && !AsUsual;
 
-    /// <summary>The last day.</summary>
     [JsonIgnore]
     public DateOnly Last => Until ?? Date;
 

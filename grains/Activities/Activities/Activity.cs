@@ -220,7 +220,6 @@ internal sealed partial record Activity
             AttendedDays()
         );
 
-    /// <summary>The owner, and the centres that accepted.</summary>
     [JsonIgnore]
     public IEnumerable<OrganisationId> OwnerAndAcceptedCentres => CoOrganiserConsents.AcceptedIds.Prepend(Owner);
 

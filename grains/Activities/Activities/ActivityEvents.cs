@@ -310,8 +310,6 @@ internal sealed record SeatsPlanned(PlannedSeats Seats, DateTimeOffset At) : Act
 internal sealed record SharesReleased : ActivityEvent;
 
 /// <summary>A registration was added, with a seat or at the end of the waiting list.</summary>
-/// <param name="Registration">The registration's id.</param>
-/// <param name="Mode">The mode of attendance.</param>
 /// <param name="Party">The number of people.</param>
 /// <param name="ShareOf">The centre whose share of seats it uses.</param>
 /// <param name="Waits">True if it is on the waiting list.</param>
@@ -374,7 +372,6 @@ internal sealed record ActivityRedacted(ImmutableArray<string> Hashes, string Re
 }
 
 /// <summary>The organisers sent a message to the participants.</summary>
-/// <param name="TextHash">The hash of its text.</param>
 /// <param name="At">When.</param>
 internal sealed record ActivityMessageSent(string TextHash, DateTimeOffset At) : ActivityEvent
 {
@@ -411,10 +408,7 @@ internal sealed record PrivateLinkShown(RegistrationId Registration) : ActivityE
 internal sealed record PrivateLinkReplaced(RegistrationId Registration, DateTimeOffset? At = null) : ActivityEvent;
 
 /// <summary>The new state of one registration.</summary>
-/// <param name="Registration">The registration's id.</param>
 /// <param name="State">The new state.</param>
-/// <param name="Mode">The mode of attendance.</param>
-/// <param name="Cause">The cause of the change.</param>
 /// <param name="OfferUntil">When the offer of its seats expires.</param>
 /// <param name="ChooseUntil">Until when the registrant has to choose again.</param>
 /// <param name="Goes">True if it moves to the end of the waiting list.</param>

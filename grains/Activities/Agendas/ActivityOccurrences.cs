@@ -12,8 +12,6 @@ namespace NetworkBackend.Agendas;
 /// <summary>An activity with its days, its place on the map, and the centre on whose premises it is.</summary>
 internal sealed class PlacedActivity
 {
-    /// <param name="view">The activity.</param>
-    /// <param name="findCentre">The centres.</param>
     /// <param name="offering">The offering that it names, if that is public.</param>
     public PlacedActivity(ActivityView view, Func<OrganisationId, CentreWithHours?> findCentre, OfferingView? offering)
     {

@@ -18,7 +18,6 @@ internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours?
     /// <param name="line">The place as staff wrote it.</param>
     /// <param name="location">Whether that is on a centre's premises; null if nobody has said.</param>
     /// <param name="organisers">The organisers, the owner first.</param>
-    /// <param name="findCentre">Finds a centre.</param>
     public static ActivityPlace Of(
         ActivityFormat format,
         string? line,

@@ -21,7 +21,6 @@ internal sealed class PlacedOffering
     /// <summary>A bit for each weekday on which it can have a date.</summary>
     private readonly int _weekdays;
 
-    /// <param name="view">The offering.</param>
     /// <param name="centre">
     /// The centre whose premises it names, or else its own; null if that has been closed for good.
     /// </param>

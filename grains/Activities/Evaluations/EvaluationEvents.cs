@@ -40,7 +40,6 @@ internal sealed record EvaluationRedacted(ImmutableArray<string> Hashes, string 
     : EvaluationEvent;
 
 /// <summary>An answer to one question.</summary>
-/// <param name="Key">The question's key.</param>
 /// <param name="Value">The chosen number; null for a free-text answer.</param>
 /// <param name="TextHash">The hash of the stored text; null for other answers.</param>
 internal sealed record GivenAnswer(string Key, int? Value, string? TextHash);

@@ -21,7 +21,6 @@ internal sealed record PartWritten(
 /// <summary>A participant agreed to the minutes.</summary>
 /// <param name="Registration">The participant's registration. A table outside the journal links it to a person
 /// (docs/design/privacy.md#participants).</param>
-/// <param name="Version">The version of the minutes.</param>
 internal sealed record MinutesAgreed(RegistrationId Registration, int Version) : ProceedingsEvent;
 
 /// <summary>

@@ -6,7 +6,6 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Proceedings;
 
 /// <summary>The current version of a text.</summary>
-/// <param name="Id">The text's id.</param>
 /// <param name="Title">
 /// The title, one line. Empty in events from release 0.4.0 on: the stored text has it, so that it can be erased.
 /// </param>

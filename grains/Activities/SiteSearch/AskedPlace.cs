@@ -4,7 +4,6 @@ using NetworkBackend.Shared.Search.Words;
 namespace NetworkBackend.SiteSearch;
 
 /// <summary>A place that a question may name. Pure.</summary>
-/// <param name="Sought">The place.</param>
 /// <param name="Words">The words that name it, in a row; empty if it has a field of its own.</param>
 internal sealed record AskedPlace(SoughtPlace Sought, ImmutableArray<QuestionWord> Words)
 {

@@ -337,5 +337,4 @@ internal sealed partial record Consultation
 
 /// <summary>An automatic change.</summary>
 /// <param name="DueAt">The time from which it is due.</param>
-/// <param name="CreateEvents">Creates its events.</param>
 internal sealed record DueStep(DateTimeOffset DueAt, Func<ImmutableArray<ConsultationEvent>> CreateEvents);

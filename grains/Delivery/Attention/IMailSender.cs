@@ -31,7 +31,6 @@ internal interface IMailConnection : IAsyncDisposable
 /// <param name="Id">
 /// Says which message this is: the same in each attempt to send it, so that mailboxes can drop copies.
 /// </param>
-/// <param name="RecipientAddress">The recipient's address.</param>
 internal sealed record MailMessage(string Id, string RecipientAddress, string Subject, string Text)
 {
     /// <summary>Returns the type's name only, so that logs never contain personal data.</summary>

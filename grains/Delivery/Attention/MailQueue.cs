@@ -9,7 +9,6 @@ namespace NetworkBackend.Attention;
 /// <param name="Type">What it is about.</param>
 /// <param name="CausedAt">When the reason for it occurred. A later reason replaces the message.</param>
 /// <param name="Attempts">The number of attempts so far.</param>
-/// <param name="DueAt">When it is due.</param>
 internal sealed record QueuedMail(
     string RecipientKey,
     string Type,

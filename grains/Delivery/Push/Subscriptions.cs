@@ -12,7 +12,6 @@ namespace NetworkBackend.Push;
 /// <param name="IsSubscribeRequest">True to subscribe, false to unsubscribe.</param>
 /// <param name="LeaseDuration">The duration of the subscription.</param>
 /// <param name="EncryptedSecret">The subscriber's secret, encrypted.</param>
-/// <param name="FailedVerifications">The number of failed verifications.</param>
 internal sealed record PendingRequest(
     string Id,
     FeedId Feed,
@@ -24,11 +23,7 @@ internal sealed record PendingRequest(
 );
 
 /// <summary>A subscriber with a delivery that is due.</summary>
-/// <param name="Id">The subscription's id.</param>
-/// <param name="CallbackUrl">The subscriber's callback URL.</param>
-/// <param name="EncryptedSecret">The subscriber's secret, encrypted.</param>
 /// <param name="LastDeliveredETag">The tag of the last version delivered; null if there was none.</param>
-/// <param name="RecentFailedDeliveries">The number of recent failed deliveries.</param>
 internal sealed record DueSubscriber(
     string Id,
     string CallbackUrl,

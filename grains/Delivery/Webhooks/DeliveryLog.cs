@@ -4,7 +4,6 @@ namespace NetworkBackend.Webhooks;
 
 /// <summary>The state of a webhook whose last delivery failed.</summary>
 /// <param name="FailingSince">The time of the first failure since the last successful delivery.</param>
-/// <param name="ConsecutiveFailures">The number of consecutive failures.</param>
 /// <param name="PausedUntil">Until when deliveries are paused; null if they are not.</param>
 internal sealed record WebhookFailureStreak(
     DateTimeOffset FailingSince,
@@ -13,7 +12,6 @@ internal sealed record WebhookFailureStreak(
 );
 
 /// <summary>A delivery that is due.</summary>
-/// <param name="Notification">The notification.</param>
 /// <param name="Attempts">The number of attempts so far.</param>
 internal sealed record DueDelivery(WebhookNotification Notification, int Attempts);
 
@@ -132,7 +130,6 @@ internal sealed class DeliveryLog(
     }
 
     /// <summary>Records a successful delivery.</summary>
-    /// <param name="result">The result of the request.</param>
     /// <param name="isBack">True if the delivery before it failed.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     public Task RecordSuccess(
@@ -155,7 +152,6 @@ internal sealed class DeliveryLog(
         );
 
     /// <summary>Records a failed delivery.</summary>
-    /// <param name="result">The result of the request.</param>
     /// <param name="next">The time of the next attempt; null to give up.</param>
     /// <param name="streak">The webhook's new state.</param>
     /// <param name="cancellation">Cancels the operation.</param>

@@ -21,7 +21,6 @@ internal interface IWebhookSecrets
 /// <param name="HttpStatus">The HTTP status; null if there was no response.</param>
 /// <param name="ErrorKind">The kind of error; null if the delivery succeeded.</param>
 /// <param name="RetryAfter">The server's <c>Retry-After</c>; null if it sent none.</param>
-/// <param name="Duration">The duration of the request.</param>
 internal sealed record WebhookCallResult(int? HttpStatus, string? ErrorKind, TimeSpan? RetryAfter, TimeSpan Duration)
 {
     /// <summary>True if the delivery succeeded.</summary>

@@ -11,7 +11,6 @@ namespace NetworkBackend.Webhooks;
 /// </summary>
 internal static class WebhookMessage
 {
-    /// <summary>The type of a test message.</summary>
     public const string TestType = "webhook.test";
 
     private const string TypePrefix = "no.recoveryknutepunkt.";

@@ -21,7 +21,6 @@ internal sealed record FileRemoved(bool WasPublic) : FileEvent;
 
 /// <summary>Another file that a new one replaces.</summary>
 /// <param name="Owner">The centre that owns it.</param>
-/// <param name="FirstVersionId">Its first version.</param>
 /// <param name="LastVersionNumber">The highest number of a version there.</param>
 internal sealed record ReplacedFile(OrganisationId Owner, FileId FirstVersionId, int LastVersionNumber);
 

@@ -34,7 +34,6 @@ internal sealed record PictureRemoved(PictureChangeAudience? Followers = null, b
 /// <summary>
 /// Those who are notified of a change of a picture: nobody, unless something that they may see shows it.
 /// </summary>
-/// <param name="IsEverybody">True for everybody.</param>
 /// <param name="Networks">Otherwise the networks whose members do.</param>
 internal sealed record PictureChangeAudience(bool IsEverybody, ImmutableArray<NetworkId> Networks);
 

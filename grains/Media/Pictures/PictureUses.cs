@@ -4,7 +4,6 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Pictures;
 
 /// <summary>Something that has a picture.</summary>
-/// <param name="GrainType">The grain type.</param>
 /// <param name="Audience">Who may see it.</param>
 internal sealed record PictureUse(string GrainType, string Id, PictureAudience Audience);
 

@@ -6,9 +6,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Intake;
 
 /// <summary>An existing update that an item may belong to, with one of its texts.</summary>
-/// <param name="Update">The update's id.</param>
 /// <param name="ImportedFromSource">The source from which it was imported; null if it was written here.</param>
-/// <param name="State">The update's state.</param>
 /// <param name="PublishedAt">The date of publication, here or at its source.</param>
 /// <param name="ComparableText">The text; empty if it was redacted.</param>
 internal sealed record KnownItem(

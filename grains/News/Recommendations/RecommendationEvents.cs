@@ -33,7 +33,6 @@ internal sealed record RecommendationSeen(int Number, RecommendationHistoryEntry
 internal sealed record RecommendationsRedacted(ImmutableArray<string> Hashes) : RecommendationEvent;
 
 /// <param name="Service">The service; null if it is no member. Then its name is the first line of the text.</param>
-/// <param name="Hash">The hash of the text.</param>
 internal sealed record ListedRecommendation(int Number, OrganisationId? Service, string Hash);
 
 /// <summary>A step in the history of a recommendation, with the hash of its text; null if that was erased.</summary>

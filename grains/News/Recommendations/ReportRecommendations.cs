@@ -365,7 +365,6 @@ internal sealed record ReportRecommendations
     /// The events, and one that lists the texts to erase: those of removed recommendations, and earlier ones if
     /// somebody asked for it.
     /// </summary>
-    /// <param name="changes">The events.</param>
     /// <param name="after">The state after them.</param>
     /// <param name="step">The kind of steps whose earlier texts are erased.</param>
     /// <param name="numbers">The recommendations with these steps.</param>

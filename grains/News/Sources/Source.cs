@@ -140,7 +140,6 @@ internal sealed record Source
         CheckEditor(by) ?? (State == SourceState.Stopped ? SourceRefusals.IsStopped : null);
 
     /// <summary>Decides what follows from the result of a poll.</summary>
-    /// <param name="attempt">The result.</param>
     public Decision<SourceEvent> RecordPollResult(PollOutcome attempt)
     {
         if (!IsPolled)

@@ -25,7 +25,6 @@ internal sealed record SourceDocumentChanges(
     /// <summary>What the new and changed items were made from, by first key.</summary>
     public ImmutableDictionary<string, CleanItem> CleanItemsByKey { get; init; } = [];
 
-    /// <param name="settings">The settings of the source.</param>
     /// <param name="items">The items, in the order of the document.</param>
     /// <param name="before">The result of the previous poll.</param>
     /// <param name="isWhole">False for deliveries of a hub, which may contain only the new items (WebSub, 7).</param>

@@ -345,7 +345,6 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
 
 /// <summary>The result of polling a source once.</summary>
 /// <param name="Attempt">Success or failure.</param>
-/// <param name="NextPollRecord">The record for the next poll.</param>
 /// <param name="NewOrChangedItems">New and changed items, oldest first.</param>
 internal sealed record SourcePollResult(
     PollOutcome Attempt,
@@ -377,7 +376,6 @@ internal sealed record SourcePollResult(
 }
 
 /// <summary>A source as it was when its poll began.</summary>
-/// <param name="CentreName">The name of its centre.</param>
 internal sealed record PolledSource(
     SourceId Id,
     OrganisationId Centre,

@@ -51,7 +51,6 @@ internal sealed record UpdateContext(
 /// <summary>The facts for the answer to an invitation.</summary>
 /// <param name="ReadWritingNumber">The number of the text that the centre has read; null for the current one.</param>
 /// <param name="CommentHash">The hash of its comment to the owner; null for none.</param>
-/// <param name="AnsweringCentreIfClosedDown">The answering centre, if it has closed down.</param>
 internal sealed record ConsentContext(
     int? ReadWritingNumber,
     string? CommentHash,

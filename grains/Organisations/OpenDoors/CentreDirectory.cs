@@ -15,7 +15,6 @@ internal interface ICentreDirectorySource
 /// <summary>
 /// The centres that are not closed for good. Immutable, apart from the opening statuses that it caches. Thread-safe.
 /// </summary>
-/// <param name="centresWithHours">The centres.</param>
 /// <param name="walkInsAt">What the agenda has at each centre for the rest of a day.</param>
 internal sealed class CentreDirectory(
     IEnumerable<CentreWithHours> centresWithHours,

@@ -8,7 +8,6 @@ namespace NetworkBackend.OpenDoors;
 /// </summary>
 internal static class CentreOpeningStatus
 {
-    /// <param name="centre">The centre.</param>
     /// <param name="items">
     /// The centre's walk-in items for the rest of the day: public offerings and activities that need no sign-up or
     /// call, have the state <c>on</c> in the agenda, and have not ended.

@@ -6,7 +6,6 @@ using NetworkBackend.Shared.Calendars;
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>A centre with its opening hours.</summary>
-/// <param name="Id">The centre.</param>
 /// <param name="Hours">Its opening hours; null if nobody has written them.</param>
 internal sealed record CentreWithHours(OrganisationId Id, CentreProfile Profile, CentreHours? Hours)
 {

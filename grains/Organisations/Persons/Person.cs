@@ -122,7 +122,6 @@ internal sealed record Person
     /// True for operators, and for a credential of the person if all their roles are in its organisation. Leaders can
     /// make such credentials for their staff, so one must never count as the person anywhere else.
     /// </summary>
-    /// <param name="id">The person's id.</param>
     /// <param name="operates">The person has an operator's key.</param>
     public bool IsSelfOrOperator(Caller by, PersonId id, bool operates) =>
         IsRegistered && (by.IsOperator || (by.Person == id && !HasOtherRoleOrOperatorKey(by.Organisation, operates)));
@@ -230,7 +229,6 @@ internal sealed record Person
     /// may use another <c>sub</c> at each site (pairwise), so a person can link several of its identities. A key links
     /// one, so that nobody can use an invitation again. Linking an identity again lets it count where it did not.
     /// </summary>
-    /// <param name="id">The person's id.</param>
     /// <param name="linked">To whom the identity is linked already; null for nobody.</param>
     /// <param name="operates">The person has an operator's key.</param>
     public Decision<PersonEvent> LinkIdentity(

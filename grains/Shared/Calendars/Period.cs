@@ -3,7 +3,6 @@ using System.Globalization;
 namespace NetworkBackend.Shared.Calendars;
 
 /// <summary>A range of days, written in ISO 8601 as a year, a month, a day, or two days separated by a slash.</summary>
-/// <param name="FirstDay">The first day.</param>
 /// <param name="LastDay">The last day, inclusive.</param>
 internal readonly record struct Period(DateOnly FirstDay, DateOnly LastDay)
 {

@@ -10,7 +10,6 @@ internal static class CentreConsents
 {
     extension(ImmutableArray<CentreConsent> others)
     {
-        /// <summary>The organisations that accepted.</summary>
         public IEnumerable<OrganisationId> AcceptedIds =>
             others.Where(it => it.Consent == ConsentState.Accepted).Select(it => it.Id);
 

@@ -86,7 +86,6 @@ internal sealed record StoredText(string Hash, string Title, string Summary, str
 /// An append that another one builds on. The command alone does not identify it: two activations may have tried it, and
 /// only one succeeded.
 /// </summary>
-/// <param name="CommandId">Its command's id.</param>
 /// <param name="At">When it was decided, in whole microseconds.</param>
 internal sealed record Predecessor(string CommandId, DateTimeOffset At);
 

@@ -80,7 +80,6 @@ internal interface IAggregateDefinition<TState, TEvent>
 
 /// <summary>An event with its context.</summary>
 /// <param name="Id">The id in the grain's key.</param>
-/// <param name="Change">The event.</param>
 /// <param name="Before">The state before it.</param>
 /// <param name="After">The state after it.</param>
 /// <param name="Version">Its version in the stream.</param>
@@ -112,6 +111,5 @@ internal sealed record RepeatedErasure<TState, TEvent>(
     DateTimeOffset At
 )
 {
-    /// <summary>The current state.</summary>
     public TState CurrentState => History[^1].After;
 }

@@ -3,7 +3,6 @@ using System.Globalization;
 namespace NetworkBackend.Shared.Removals;
 
 /// <summary>The step which says that an edit removed words or an attachment from a part of a public item.</summary>
-/// <param name="Key">The part's key.</param>
 /// <param name="IsAtSource">True if the edit followed another website.</param>
 internal sealed record EditedOut(string Key, bool IsAtSource)
 {

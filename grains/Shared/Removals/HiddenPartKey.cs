@@ -4,7 +4,6 @@ using NetworkBackend.Restores;
 namespace NetworkBackend.Shared.Removals;
 
 /// <summary>Names a hidden part in its task. The words stay in the item's history, where erasures reach them.</summary>
-/// <param name="Key">The part's key.</param>
 /// <param name="Version">The last version of the item that showed it.</param>
 internal sealed record HiddenPartKey(string Key, long Version)
 {

@@ -7,7 +7,6 @@ namespace NetworkBackend.Selections;
 /// <summary>
 /// One part of a selection in terms of labels: an item needs one of this kind with any of the values.
 /// </summary>
-/// <param name="LabelKind">The kind of label.</param>
 /// <param name="LabelValues">The values. Without any, no item matches.</param>
 internal sealed record LabelCriterion(string LabelKind, params ImmutableArray<string> LabelValues)
 {

@@ -4,7 +4,6 @@ using NetworkBackend.Shared.Calendars;
 namespace NetworkBackend.Weekly;
 
 /// <summary>What takes place on one day.</summary>
-/// <param name="Date">The day.</param>
 /// <param name="Times">
 /// The times that start on it, earliest first and without overlaps; empty if nothing takes place.
 /// </param>

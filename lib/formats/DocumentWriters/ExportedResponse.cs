@@ -36,7 +36,6 @@ internal sealed record ExportedResponse(
 /// <summary>Where the issuer can reach the sender. Empty lines are left out.</summary>
 /// <param name="Address">The address of the centre that leads the response.</param>
 /// <param name="Contact">The name of the contact person.</param>
-/// <param name="Telephone">The telephone number.</param>
 /// <param name="Email">The e-mail address.</param>
 internal sealed record ResponseSender(string Address, string Contact, string Telephone, string Email)
 {

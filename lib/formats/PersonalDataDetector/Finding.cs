@@ -21,7 +21,6 @@ internal sealed record Finding(string Id, FindingKind Kind, int From, int To, st
 /// </param>
 /// <param name="From">The start of the passage.</param>
 /// <param name="To">The end of the passage, exclusive.</param>
-/// <param name="Reason">The reason for the finding.</param>
 /// <param name="CanonicalForm">
 /// The canonical form from which the id is derived, equal for all spellings; null to use the passage itself.
 /// </param>

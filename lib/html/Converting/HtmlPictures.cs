@@ -5,7 +5,6 @@ using AngleSharp.Html.Parser;
 namespace NetworkBackend.Html.Converting;
 
 /// <summary>Collects the URLs and alternative texts of pictures. An emoji is replaced by its character.</summary>
-/// <param name="baseUrl">The base URL.</param>
 internal sealed partial class HtmlPictures(Uri? baseUrl)
 {
     private const int MaxEmojiLength = 32;

@@ -79,7 +79,6 @@ internal sealed partial class HtmlToMarkdownConverter
         }
     }
 
-    /// <summary>The URLs of the pictures.</summary>
     public ImmutableArray<string> PictureUrls => [.. Conversion.Pictures.Urls.Distinct()];
 
     /// <summary>The alternative texts of the pictures, one block each.</summary>

@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Html.Converting;
 
 /// <summary>A paragraph, heading, list item, table or quotation.</summary>
-/// <param name="Markdown">The text as Markdown.</param>
 /// <param name="Plain">The text without formatting.</param>
 internal sealed partial record TextBlock(string Markdown, string Plain)
 {

@@ -13,7 +13,6 @@ internal static partial class TypedLinks
         StringComparison.OrdinalIgnoreCase
     );
 
-    /// <param name="text">The text.</param>
     /// <param name="isKept">True for a link that must stay as it is written; null to clean all.</param>
     public static string Clean(string text, Func<string, bool>? isKept = null)
     {

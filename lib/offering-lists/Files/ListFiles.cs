@@ -82,7 +82,6 @@ internal sealed record ListFile(
 /// </remarks>
 internal static class ListFiles
 {
-    /// <summary>In bytes.</summary>
     public const int MaxBytes = 2_000_000;
 
     public const int MaxTables = 100;

@@ -22,7 +22,6 @@ internal sealed record KnownTown(ImmutableArray<string> Names, int? KilometresTo
     /// </summary>
     public string? NearestNamesake { get; init; }
 
-    /// <summary>The name without a county.</summary>
     public string NameWithoutCounty => Names[0].Split(',')[0];
 }
 

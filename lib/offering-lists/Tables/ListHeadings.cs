@@ -21,10 +21,8 @@ internal enum ListColumnMeaning
     Starts,
     Ends,
 
-    /// <summary>The first date.</summary>
     First,
 
-    /// <summary>The last date.</summary>
     Last,
     Place,
     Address,

@@ -7,7 +7,6 @@ namespace NetworkBackend.Silo.Backups.Choosing;
 
 /// <summary>Chooses among the backups in a folder, whatever they are called. It changes nothing.</summary>
 /// <param name="dataFolder">The installation that would be replaced, or that tries a restore.</param>
-/// <param name="database">Its database.</param>
 /// <param name="clock">The time.</param>
 /// <param name="say">Called for each newer backup that is passed over, with the reason.</param>
 internal sealed class BackupChooser(string dataFolder, IDatabaseCopy database, TimeProvider clock, Action<string> say)

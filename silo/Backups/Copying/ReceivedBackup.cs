@@ -41,5 +41,4 @@ internal sealed record ReceivedBackup(string Name, ImmutableDictionary<string, F
 
 /// <summary>A subfolder at the receiver.</summary>
 /// <param name="Copy">The subfolder, as rsync takes it.</param>
-/// <param name="Backups">The backups in it.</param>
 internal sealed record ReceivedCopy(string Copy, ImmutableArray<ReceivedBackup> Backups);

@@ -55,7 +55,5 @@ internal sealed class StreamHeads(int capacity)
 }
 
 /// <summary>An event that the next append to a stream can follow.</summary>
-/// <param name="Position">The event's position.</param>
-/// <param name="Hash">The event's hash.</param>
 /// <param name="WrittenByAppend">The append that wrote it.</param>
 internal sealed record StreamHead(string Stream, long Version, long Position, byte[] Hash, Predecessor WrittenByAppend);

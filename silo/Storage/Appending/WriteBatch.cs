@@ -3,9 +3,7 @@ using NetworkBackend.Silo.Storage.Chain;
 namespace NetworkBackend.Silo.Storage.Appending;
 
 /// <summary>An event to insert.</summary>
-/// <param name="ItemIndex">The index of its item.</param>
 /// <param name="Position">Its position in the event log.</param>
-/// <param name="Event">The event.</param>
 /// <param name="PreviousHash">The hash of the event before it in its stream.</param>
 /// <param name="FollowsEventInBatch">True if the same batch inserts the event before it.</param>
 internal sealed record EventRow(

@@ -115,9 +115,7 @@ internal sealed class HashChainVerifier(IDatabase database, JournalKey key)
 
     /// <summary>The result of a page.</summary>
     /// <param name="LastIntactLink">The last intact event.</param>
-    /// <param name="IntactEventCount">The number of intact events.</param>
     /// <param name="NewStreamCount">The number of streams that began.</param>
-    /// <param name="Payloads">The payloads of the events.</param>
     /// <param name="FirstBreak">The first event that is not intact.</param>
     /// <param name="IsLastPage">True if there are no more events.</param>
     internal sealed record VerifiedChainPage(

@@ -8,7 +8,6 @@ internal enum DatabaseFault
     /// <summary>The database cannot be reached, is too slow, read-only or broken. The outcome is unknown.</summary>
     Unavailable,
 
-    /// <summary>The disk is full.</summary>
     Full,
 
     /// <summary>A constraint was violated.</summary>

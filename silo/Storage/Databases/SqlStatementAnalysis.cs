@@ -90,7 +90,6 @@ internal sealed record ChangedRows(string Table, string Column, int ValueIndex)
 /// <summary>The row of an insert or upsert.</summary>
 /// <param name="Values">The value of each column: the index of a value in the statement, or a literal.</param>
 /// <param name="ConflictColumnIndexes">The indexes of the columns in <c>ON CONFLICT</c>; empty without it.</param>
-/// <param name="IsUpsert">True for an upsert.</param>
 /// <param name="ConflictClause">The <c>ON CONFLICT</c> clause, or empty.</param>
 internal sealed record InsertedRow(
     string Table,

@@ -20,7 +20,6 @@ internal sealed class SqliteWriteStatement : IDisposable
 
     /// <param name="database">The open connection.</param>
     /// <param name="sql">One statement, with its values as <c>@p0</c>, <c>@p1</c>, …</param>
-    /// <param name="values">The number of values.</param>
     public SqliteWriteStatement(sqlite3 database, string sql, int values)
     {
         _database = database;

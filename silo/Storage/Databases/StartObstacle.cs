@@ -36,7 +36,6 @@ internal static class StartObstacle
             "The installation in this database has returned to SQLite: start that one, and drop this database.",
     }.ToImmutableDictionary();
 
-    /// <summary>The names of these tables.</summary>
     public static IEnumerable<string> TableNames => sentences.Keys;
 
     /// <summary>Why no server may start on the database, as a sentence; null if one may.</summary>

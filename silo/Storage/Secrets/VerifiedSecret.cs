@@ -8,7 +8,6 @@ namespace NetworkBackend.Silo.Storage.Secrets;
 /// A secret of 64 hex digits outside of the database. The database has a check value, which proves that it is the right
 /// one. A secret is created only for a database without a check value.
 /// </summary>
-/// <param name="NameInDatabase">Its name in the database.</param>
 /// <param name="FilePath">The file that contains it.</param>
 /// <param name="ConfiguredValue">The secret itself, if it comes from an option.</param>
 internal sealed record VerifiedSecret(string NameInDatabase, string FilePath, string? ConfiguredValue)

@@ -35,7 +35,6 @@ public sealed record ShownActivities(
 /// <summary>The model of an activity's page.</summary>
 /// <param name="NextOccurrence">Its next day, or its last one.</param>
 /// <param name="Days">All its days.</param>
-/// <param name="OrganiserOpeningStatuses">The opening statuses of its organisers.</param>
 /// <param name="ParentOffering">The offering of which it is one date.</param>
 public sealed record ShownActivity(
     Occurrence NextOccurrence,

@@ -16,7 +16,6 @@ namespace NetworkBackend.Web.Centres;
 /// <param name="UpcomingAgenda">
 /// What is on there this week, its next activities, and what it offers without dates.
 /// </param>
-/// <param name="Pages">Its own pages.</param>
 public sealed record ShownCentre(
     CentreView Centre,
     CentreDoors VisitingDetails,

@@ -23,7 +23,6 @@ public sealed record ShownResponses(
 /// <summary>The model of a consultation's page.</summary>
 /// <param name="Submission">The submitted response, if there is one.</param>
 /// <param name="TextHtml">The text of the submitted response, as sanitised HTML without its title.</param>
-/// <param name="TextLanguage">The language of the text.</param>
 public sealed record ShownResponse(
     ConsultationView Consultation,
     SubmissionView? Submission,

@@ -21,7 +21,6 @@ internal interface ISiteSection : ISingleton
 }
 
 /// <summary>A page in the sitemap.</summary>
-/// <param name="PagePath">Its path.</param>
 /// <param name="LastModified">When it changed; null if unknown.</param>
 internal sealed record SitemapEntry(string PagePath, DateTimeOffset? LastModified = null)
 {
@@ -56,8 +55,6 @@ internal sealed record SitemapEntry(string PagePath, DateTimeOffset? LastModifie
 }
 
 /// <summary>An entry of the site's menu. Found by type.</summary>
-/// <param name="SortOrder">Entries are in this order.</param>
-/// <param name="PagePath">Its path.</param>
 /// <param name="Label">Its text.</param>
 internal sealed record SiteMenuEntry(
     int SortOrder,

@@ -46,7 +46,6 @@ public static partial class PageFrame
 
     /// <summary>Everything before the content.</summary>
     /// <param name="words">The texts of the site.</param>
-    /// <param name="name">The name of the site.</param>
     /// <param name="here">The path of the page, to mark it in the menu.</param>
     /// <param name="addressIn">The same page in a language.</param>
     public static string HeaderHtml(SiteWords words, string name, string here, Func<SiteWords, string> addressIn) =>

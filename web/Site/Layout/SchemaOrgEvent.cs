@@ -3,8 +3,6 @@ using System.Text.Json;
 namespace NetworkBackend.Web.Layout;
 
 /// <summary>An event for search engines, as schema.org describes it.</summary>
-/// <param name="Starts">When it starts.</param>
-/// <param name="Ends">When it ends.</param>
 /// <param name="Url">The URL of its page.</param>
 /// <param name="Organisers">Who organises it.</param>
 internal sealed record SchemaOrgEvent(
@@ -19,7 +17,6 @@ internal sealed record SchemaOrgEvent(
 
     public string? Description { get; init; }
 
-    /// <summary>The schema.org status.</summary>
     public string SchemaOrgStatus { get; init; } = "EventScheduled";
 
     /// <summary>The name of the place; null if people take part online only.</summary>

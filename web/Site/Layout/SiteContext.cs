@@ -150,7 +150,6 @@ public sealed record PageInfo(string Title)
 
 /// <summary>A rendered page or a redirect.</summary>
 /// <param name="Content">The complete document; null for a redirect.</param>
-/// <param name="RedirectPath">The path to redirect to.</param>
 public sealed record SitePage(string? Content, string? RedirectPath = null)
 {
     /// <summary>The media type of the content.</summary>

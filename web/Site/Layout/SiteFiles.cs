@@ -34,7 +34,6 @@ public static partial class SiteFiles
         StringComparer.Ordinal
     );
 
-    /// <summary>The URL of the style sheet.</summary>
     public static string StyleSheetUrl { get; } = HashedUrlOf("site.css");
 
     /// <summary>

@@ -6,7 +6,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Materials;
 
 /// <summary>The model of the list of materials.</summary>
-/// <param name="ChosenFilters">What was chosen.</param>
 /// <param name="Items">The materials, newest first, with their pictures.</param>
 /// <param name="NextPageUrl">The URL of the next page, if there is one.</param>
 public sealed record ShownMaterials(

@@ -9,7 +9,6 @@ namespace NetworkBackend.Web.Networks;
 
 /// <summary>The model of a network's page.</summary>
 /// <param name="Members">Its members, coordinators first. After its last day, all that ever took part.</param>
-/// <param name="NewestItems">Its newest items.</param>
 /// <param name="Responses">Its joint responses, newest first.</param>
 /// <param name="CoordinatorReportedParticipants">The others that take part, according to a coordinator.</param>
 /// <param name="PastActivities">Its newest activities that are over. After its last day, all of them.</param>

@@ -64,7 +64,6 @@ internal static class AgendaItemWords
         public string WhatIsOnElsewhere =>
             words["Se hva som skjer på sentrene", "Sjå kva som skjer på sentera", "See what’s on at the centres"];
 
-        /// <summary>The title of the feed.</summary>
         public string AgendaFeedTitle => words["Hva skjer", "Kva skjer", "What’s on"];
     }
 }

@@ -6,8 +6,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Offerings;
 
 /// <summary>An occurrence in words, for a list by day.</summary>
-/// <param name="PagePath">The path of its page.</param>
-/// <param name="TitleLanguage">The language of the title.</param>
 public sealed record DayEntry(string PagePath, string Title, string TitleLanguage)
 {
     /// <summary>When it is, if that is all that is known, e.g. <c>2027-03</c>.</summary>

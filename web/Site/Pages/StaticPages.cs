@@ -26,7 +26,6 @@ public sealed record ShownStaticPage(
     ImmutableArray<PageSummary> OtherPages
 )
 {
-    /// <summary>Its files.</summary>
     public ImmutableArray<AttachedFile> Files { get; init; } = [];
 }
 

@@ -11,7 +11,6 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Web.Selections;
 
 /// <summary>What a webmaster has chosen, and the addresses for it.</summary>
-/// <param name="ParsedSelection">The selection.</param>
 public sealed record ShareChoice(PublicList ChosenList, SelectionReader ParsedSelection)
 {
     /// <summary>The number of items in the snippet and in its preview.</summary>

@@ -5,7 +5,6 @@ using NetworkBackend.Attention;
 namespace NetworkBackend.Web.SignUps;
 
 /// <summary>The model of a participant's own page.</summary>
-/// <param name="PrivateLinkCode">The code of their private link.</param>
 /// <param name="HasOpenEvaluation">True while the evaluation is open.</param>
 /// <param name="HasMinutes">True if there are minutes that they may read.</param>
 /// <param name="MailDeliveryTrouble">Whether their e-mails arrived.</param>

@@ -13,7 +13,6 @@ namespace NetworkBackend.Web.SignUps;
 public sealed record SignUpModel(ActivityView Activity, ImmutableArray<Occurrence> Occurrences);
 
 /// <summary>The model of the minutes page for a participant.</summary>
-/// <param name="PrivateLinkCode">The code of their private link.</param>
 public sealed record MinutesModel(ActivityView Activity, MinutesView Minutes, string PrivateLinkCode);
 
 /// <summary>The public registration for activities, with a name and an e-mail address or telephone number.</summary>

@@ -18,7 +18,6 @@ namespace NetworkBackend.Web.Updates;
 /// <param name="RssFeedPath">The path of its RSS feed.</param>
 /// <param name="SelectionToShare">The same list for other sites.</param>
 /// <param name="Description">A description, in one sentence.</param>
-/// <param name="LinksToOtherLists">Links to other lists.</param>
 /// <param name="Entries">The updates, newest first.</param>
 /// <param name="NextPageUrl">The URL of the next page, if there is one.</param>
 /// <param name="IsLaterPage">True for a page after the first.</param>
@@ -34,13 +33,10 @@ public sealed record NewsList(
 );
 
 /// <summary>A link to another list.</summary>
-/// <param name="Label">The label.</param>
-/// <param name="Url">The URL.</param>
 /// <param name="IsCurrent">True for the current list.</param>
 public sealed record NewsListLink(string Label, string Url, bool IsCurrent);
 
 /// <summary>The model of an update's page.</summary>
-/// <param name="Entry">The update.</param>
 /// <param name="ShownTranslation">The language variant shown.</param>
 /// <param name="BodyHtml">The text, as sanitised HTML.</param>
 /// <param name="OriginalWebsiteHost">The website where it was first published; null if it has no URL.</param>

@@ -31,7 +31,6 @@ internal sealed class TokenCallerResolver(IGrainFactory grains, ApiOperations op
     public static Problem NotActingForOrganisation => Explanations.ProblemForCode("auth.not_acting_there");
 
     /// <summary>Returns the caller, or the problem.</summary>
-    /// <param name="claims">The claims of the token.</param>
     /// <param name="actingFor">The organisation in <c>Acting-For</c>, if any.</param>
     /// <param name="cancellation">Cancels the lookup.</param>
     public Task<(Caller? Caller, Problem? Problem)> ResolveCaller(

@@ -6,7 +6,6 @@ using NetworkBackend.Persons;
 namespace NetworkBackend.Api.Http.Auth.Tokens;
 
 /// <summary>The claims of a valid token.</summary>
-/// <param name="Issuer">Its issuer.</param>
 /// <param name="Subject">The value of <c>sub</c>, or an organisation number.</param>
 internal sealed record TokenClaims(Issuer Issuer, string Subject, IReadOnlyList<string> Scopes)
 {

@@ -9,7 +9,6 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 /// A file that comes with an entry: the sound of a podcast, or a report. Links to pages with films are none.
 /// </summary>
 /// <param name="Url">The complete URL.</param>
-/// <param name="MediaType">The media type.</param>
 /// <param name="Length">The size in bytes; null if it is unknown.</param>
 /// <param name="Seconds">The length of sound or film.</param>
 /// <param name="Title">The file name.</param>

@@ -4,7 +4,6 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 
 /// <summary>A format of feed documents.</summary>
 /// <param name="Extension">The file extension in the URL.</param>
-/// <param name="MediaType">The media type.</param>
 /// <param name="Write">Its writer.</param>
 /// <param name="Extras">What it can say of news besides the newest entries.</param>
 internal sealed record FeedFormat(

@@ -14,7 +14,6 @@ public enum ActivityFileFormat
 }
 
 /// <summary>A generated document about an activity.</summary>
-/// <param name="Format">The file format.</param>
 /// <param name="Content">The bytes. Equal content gives equal bytes.</param>
 [GenerateSerializer, Immutable, Alias("activity-file")]
 public sealed partial record ActivityFile(ActivityFileFormat Format, ImmutableArray<byte> Content);

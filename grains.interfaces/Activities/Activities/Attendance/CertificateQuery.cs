@@ -2,7 +2,6 @@ namespace NetworkBackend.Activities;
 
 /// <summary>The request for a certificate of attendance.</summary>
 /// <param name="Id">The registration.</param>
-/// <param name="Format">The file format.</param>
 /// <param name="Companion">
 /// Another person of a group that signed up together; null for the registrant. The name is only printed, because names
 /// of others are not stored.

@@ -38,6 +38,5 @@ public sealed partial record DoorView(ActivityView Activity, bool IsOpen, Immuta
 /// <param name="Id">The registration.</param>
 /// <param name="Name">The name; null if it was erased.</param>
 /// <param name="Party">The number of people.</param>
-/// <param name="State">The state.</param>
 [GenerateSerializer, Immutable, Alias("door-person")]
 public sealed partial record DoorPerson(RegistrationId Id, string? Name, int Party, RegistrationState State);

@@ -19,7 +19,6 @@ public enum ActivityShape
     /// <summary>Postponed, until it gets a new format and date.</summary>
     Postponed,
 
-    /// <summary>Cancelled.</summary>
     Cancelled,
 }
 

@@ -95,8 +95,6 @@ public sealed partial record DayMove(DateOnly Day, Moment? Starts)
 
 /// <summary>One day of a course.</summary>
 /// <param name="Day">The day in Norway on which it starts.</param>
-/// <param name="Starts">Its start.</param>
-/// <param name="Ends">Its end.</param>
 [GenerateSerializer, Immutable, Alias("course-day")]
 public sealed partial record CourseDay(DateOnly Day, DateTimeOffset Starts, DateTimeOffset Ends);
 
@@ -106,7 +104,6 @@ public sealed partial record HeldDay(DateTimeOffset Starts, ActivityFormat Forma
 
 /// <summary>A date that was announced, and then left the schedule.</summary>
 /// <param name="Day">Its day in Norway.</param>
-/// <param name="Starts">Its start.</param>
 /// <param name="Ends">Its end.</param>
 /// <param name="Number">Its position among the dates of that day, from 0.</param>
 [GenerateSerializer, Immutable, Alias("dropped-date")]

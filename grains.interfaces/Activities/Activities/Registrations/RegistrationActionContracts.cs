@@ -15,7 +15,6 @@ public enum RegistrationAction
     /// <summary>Change the number of people.</summary>
     Resize,
 
-    /// <summary>Cancel it.</summary>
     Cancel,
 
     /// <summary>Record attendance.</summary>
@@ -35,7 +34,6 @@ public sealed partial record ParticipantActionsQuery(
 );
 
 /// <summary>What a caller can do with one registration now.</summary>
-/// <param name="Id">The registration.</param>
 /// <param name="Actions">The allowed actions.</param>
 [GenerateSerializer, Immutable, Alias("registration-actions")]
 public sealed partial record RegistrationActions(RegistrationId Id, ImmutableArray<RegistrationAction> Actions);

@@ -1,7 +1,6 @@
 namespace NetworkBackend.Activities;
 
 /// <summary>The request to cancel a registration.</summary>
-/// <param name="Id">The registration.</param>
 /// <param name="ShownState">
 /// The state that the caller saw; null for any. Another state is refused: the person may have accepted meanwhile.
 /// </param>

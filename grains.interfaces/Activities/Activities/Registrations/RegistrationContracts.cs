@@ -20,10 +20,8 @@ public enum RegistrationState
     /// <summary>Seats are held for it until the offer is accepted or expires.</summary>
     Offered,
 
-    /// <summary>Cancelled.</summary>
     Cancelled,
 
-    /// <summary>The participant attended.</summary>
     Attended,
 }
 
@@ -39,7 +37,6 @@ public enum SeatCause
     /// <summary>An organiser cancelled a registration.</summary>
     Removal,
 
-    /// <summary>An offer expired.</summary>
     OfferExpired,
 
     /// <summary>A participant switched to the other attendance mode.</summary>
@@ -65,7 +62,6 @@ public enum SeatCause
 }
 
 /// <summary>The request to register a participant.</summary>
-/// <param name="Mode">The attendance mode.</param>
 /// <param name="Party">The number of people, from 1.</param>
 /// <param name="ShareOf">The centre whose reserved seats they use.</param>
 /// <param name="Organisation">The organisation that they come from, for statistics.</param>
@@ -121,8 +117,6 @@ public sealed partial record NewRegistration(
 
 /// <summary>A registration, as returned to the participant and to organisers.</summary>
 /// <param name="Version">Increases with every change to the activity; the source of the <c>ETag</c>.</param>
-/// <param name="State">Its state.</param>
-/// <param name="Mode">The attendance mode.</param>
 /// <param name="Party">The number of people.</param>
 /// <param name="ShareOf">The centre whose reserved seats they use.</param>
 /// <param name="Place">The position on the waiting list, from 1; null if not on it.</param>
@@ -197,7 +191,6 @@ public sealed partial record RegistrationView(
     [Id(7)]
     public bool IsSeatOnly { get; init; }
 
-    /// <summary>The state of its activity.</summary>
     [Id(8)]
     public ActivityState ActivityState { get; init; }
 
@@ -289,7 +282,6 @@ public sealed partial record RepeatedSignUp(int Party, string? Note, bool IsCanc
 /// <param name="At">When it happened.</param>
 /// <param name="Id">The registration.</param>
 /// <param name="State">Its new state.</param>
-/// <param name="Mode">The attendance mode.</param>
 /// <param name="Party">The number of people.</param>
 [GenerateSerializer, Immutable, Alias("seat-entry")]
 public sealed partial record SeatEntry(

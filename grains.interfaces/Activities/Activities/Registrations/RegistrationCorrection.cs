@@ -1,7 +1,6 @@
 namespace NetworkBackend.Activities;
 
 /// <summary>The request to correct a registration.</summary>
-/// <param name="Id">The registration.</param>
 /// <param name="Details">Null fields stay unchanged; an empty string clears a field.</param>
 /// <param name="Party">
 /// The number of people, while registration is open; null keeps it. They keep their seats, and get more only if enough

@@ -3,7 +3,6 @@ using NetworkBackend.Calendars;
 namespace NetworkBackend.Activities;
 
 /// <summary>Seats reserved for a centre's participants until a date.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Seats">The number of seats, from 1.</param>
 [GenerateSerializer, Immutable, Alias("seat-share")]
 public sealed partial record SeatShare(OrganisationId Centre, int Seats);
@@ -52,7 +51,6 @@ public sealed partial record SeatRules(
 }
 
 /// <summary>The occupancy of one attendance mode.</summary>
-/// <param name="Mode">The attendance mode.</param>
 /// <param name="Capacity">The number of seats; null for unlimited.</param>
 /// <param name="Taken">The number of seats taken.</param>
 /// <param name="Offered">The number of seats held by open offers.</param>

@@ -12,7 +12,6 @@ public sealed partial record AttendanceFilter(Selection Selection, int? Year = n
 /// Attendance at one centre's activities of one kind in one year. Activities with several organisers count for each of
 /// them.
 /// </summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Name">Its current name.</param>
 /// <param name="Year">The year in Europe/Oslo.</param>
 /// <param name="Kind">The type of activity.</param>

@@ -4,7 +4,6 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Agendas;
 
 /// <summary>Asks for an organisation's programme.</summary>
-/// <param name="Organisation">The organisation.</param>
 /// <param name="From">The first day in Norway.</param>
 /// <param name="Until">The last day, inclusive. Days beyond a year from the first are left out.</param>
 /// <param name="Planned">A closing or other hours to apply as if they were saved; null for none.</param>

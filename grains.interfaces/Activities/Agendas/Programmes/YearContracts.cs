@@ -5,7 +5,6 @@ using NetworkBackend.VisitCounts;
 namespace NetworkBackend.Agendas;
 
 /// <summary>Asks for an organisation's figures.</summary>
-/// <param name="Organisation">The organisation.</param>
 /// <param name="Year">The year in Norway, from 2000 to 9000.</param>
 [GenerateSerializer, Immutable, Alias("year-query")]
 public sealed partial record YearQuery(OrganisationId Organisation, int Year);
@@ -30,7 +29,6 @@ public sealed partial record YearFigures(
 }
 
 /// <summary>The visits to a weekly group.</summary>
-/// <param name="Offering">The group.</param>
 /// <param name="CountedDays">The number of dates with a figure.</param>
 /// <param name="Visits">Their sum, in which somebody who came ten times counts ten times; null if none was counted.</param>
 /// <param name="UnknownMonths">The earlier months without any figure, from 1. Cancelled dates are forgotten by then.</param>
@@ -57,7 +55,6 @@ public sealed partial record GroupFigures(
 }
 
 /// <summary>The participants of an activity.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Attended">The ticks or the head count, for all its organisers together; null if unknown.</param>
 /// <param name="OtherOrganisers">The other organisers of a joint activity.</param>
 [GenerateSerializer, Immutable, Alias("activity-figures")]

@@ -46,7 +46,6 @@ public sealed partial record ExternalItemKey([field: Verbatim] string ExternalId
 
 /// <summary>What sending an item did.</summary>
 /// <param name="Id">Its id here.</param>
-/// <param name="Reconciled">The result.</param>
 [GenerateSerializer, Immutable, Alias("external-item-result")]
 public sealed partial record ExternalItemResult(string Id, Reconciled Reconciled);
 

@@ -125,7 +125,6 @@ public sealed partial record Reconciled(
 }
 
 /// <summary>A field in which an item is not as its sender wants it.</summary>
-/// <param name="Field">The field.</param>
 /// <param name="IsNew">False if the sender has sent this value before, so that the difference is staff's own.</param>
 /// <param name="CanChange">
 /// False if a tick would do nothing: one time for a whole course, the times of what is called off, the end of what has

@@ -9,7 +9,6 @@ public enum AmendmentState
     /// <summary>Unspecified.</summary>
     None,
 
-    /// <summary>Open.</summary>
     Open,
 
     /// <summary>Accepted into the text.</summary>
@@ -58,7 +57,6 @@ public sealed partial record AmendmentCollision(string Wanted, string Now, int F
 /// <param name="Id">Counts from 1 in each response.</param>
 /// <param name="Section">The section's number.</param>
 /// <param name="Amendment">The proposed replacement.</param>
-/// <param name="State">Its state.</param>
 /// <param name="At">When it was proposed.</param>
 /// <param name="Person">The author; null for a machine client.</param>
 /// <param name="Organisation">The author's organisation; null for the operator.</param>
@@ -93,7 +91,6 @@ public sealed partial record AmendmentView(
 }
 
 /// <summary>An amendment with its changes.</summary>
-/// <param name="Amendment">The amendment.</param>
 /// <param name="Runs">The changes to the version that it is based on.</param>
 /// <param name="Collision">
 /// The conflict of an open amendment with the current section; null if it can be accepted.
@@ -163,7 +160,6 @@ public sealed partial record CommentView(
 }
 
 /// <summary>The word-by-word changes of a section.</summary>
-/// <param name="Number">The section's number.</param>
 /// <param name="Runs">The runs of both texts, in order.</param>
 [GenerateSerializer, Immutable, Alias("section-difference")]
 public sealed partial record SectionDifference(int Number, ImmutableArray<DifferenceRun> Runs);

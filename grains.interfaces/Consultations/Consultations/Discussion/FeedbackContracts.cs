@@ -52,7 +52,6 @@ public enum FeedbackReply
     /// <summary>It has proposed an amendment, or commented.</summary>
     GaveFeedback,
 
-    /// <summary>It has nothing to add.</summary>
     NothingToAdd,
 }
 

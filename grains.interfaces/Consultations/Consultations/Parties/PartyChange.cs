@@ -6,7 +6,6 @@ public enum PartyChangeKind
     /// <summary>The lead added a party.</summary>
     Added,
 
-    /// <summary>A party left.</summary>
     Left,
 
     /// <summary>A party became the lead.</summary>

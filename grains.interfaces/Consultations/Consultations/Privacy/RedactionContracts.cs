@@ -10,7 +10,6 @@ public enum ResponsePart
     /// <summary>A section, with its title.</summary>
     Section,
 
-    /// <summary>A comment.</summary>
     Comment,
 
     /// <summary>An amendment, with the reason for its rejection. An open one is rejected.</summary>

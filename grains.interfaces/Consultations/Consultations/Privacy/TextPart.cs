@@ -27,7 +27,6 @@ public enum TextPartKind
     /// <summary>An amendment, with its explanations and the reason for its rejection.</summary>
     Amendment,
 
-    /// <summary>A comment.</summary>
     Comment,
 
     /// <summary>The reasons for reopening and abandoning the work.</summary>
@@ -38,7 +37,6 @@ public enum TextPartKind
 }
 
 /// <summary>A part of a joint text, as the search finds it and the lead erases it.</summary>
-/// <param name="Kind">What it is.</param>
 /// <param name="Number">The number of the section, comment or amendment.</param>
 /// <param name="Party">The organisation whose statement it is.</param>
 [GenerateSerializer, Immutable, Alias("joint-text-part")]
@@ -58,7 +56,6 @@ public sealed partial record TextPart(TextPartKind Kind, int? Number = null, Org
 }
 
 /// <summary>A part of a joint text with its words.</summary>
-/// <param name="Part">The part.</param>
 /// <param name="Texts">Its titles and bodies. Erased ones are empty.</param>
 [GenerateSerializer, Immutable, Alias("searchable-part")]
 public sealed partial record SearchablePart(TextPart Part, ImmutableArray<string> Texts);

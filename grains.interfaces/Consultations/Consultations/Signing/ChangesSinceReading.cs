@@ -12,7 +12,6 @@ public sealed partial record ChangesSinceReading(
 );
 
 /// <summary>A section that differs from the version that a party read.</summary>
-/// <param name="Number">The section's number.</param>
 /// <param name="Change">Its title and text, then and now; null if the version that was read is erased.</param>
 [GenerateSerializer, Immutable, Alias("changed-section")]
 public sealed partial record ChangedSection(int Number, PassageChange? Change);

@@ -26,9 +26,7 @@ public enum ResponseFormat
 }
 
 /// <summary>A response as a file.</summary>
-/// <param name="Format">The file format.</param>
 /// <param name="Content">The bytes. Equal state gives equal bytes.</param>
-/// <param name="Hash">The hash of the bytes.</param>
 [GenerateSerializer, Immutable, Alias("response-file")]
 public sealed partial record ResponseFile(ResponseFormat Format, ImmutableArray<byte> Content, FileHash Hash)
 {
@@ -71,7 +69,6 @@ public sealed partial record FindingView(
 public sealed partial record FoundPart(bool IsTitle, int From, int To, string Excerpt, string Reason);
 
 /// <summary>The request to submit a response.</summary>
-/// <param name="Format">The file format.</param>
 /// <param name="Channel">
 /// How it is sent, e.g. the authority's form or an e-mail address. With <see cref="IsUnsent"/>, it can be empty.
 /// </param>
@@ -105,8 +102,6 @@ public sealed partial record NewSubmission(
 /// <summary>
 /// The contact person in a response. Telephone number and e-mail address are the centre's by default.
 /// </summary>
-/// <param name="Name">The person's name.</param>
-/// <param name="Telephone">The telephone number.</param>
 /// <param name="Email">The e-mail address.</param>
 [GenerateSerializer, Immutable, Alias("response-contact")]
 public sealed partial record ResponseContact(
@@ -157,13 +152,10 @@ public enum OutcomeOfPoint
     /// <summary>Unspecified.</summary>
     None,
 
-    /// <summary>Adopted.</summary>
     Adopted,
 
-    /// <summary>Partly adopted.</summary>
     Partly,
 
-    /// <summary>Not adopted.</summary>
     NotAdopted,
 }
 
@@ -178,7 +170,6 @@ public sealed partial record OutcomePoint(
 );
 
 /// <summary>A centre's verdict on a submitted response.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Name">Its name at that time.</param>
 /// <param name="At">When it was given.</param>
 /// <param name="Except">The sections that it excludes.</param>
@@ -205,9 +196,7 @@ public sealed partial record Signatory(
 /// <summary>A submitted response. Public.</summary>
 /// <param name="Consultation">The consultation that it responds to.</param>
 /// <param name="Revision">The consultation's revision; the source of the <c>ETag</c>.</param>
-/// <param name="Format">The file format.</param>
 /// <param name="Hash">The hash of the exact bytes.</param>
-/// <param name="Bytes">The size in bytes.</param>
 /// <param name="At">When it was submitted.</param>
 /// <param name="Channel">How it was sent.</param>
 /// <param name="Receipt">The authority's receipt, for participants; null for others or if there is none.</param>
@@ -241,7 +230,6 @@ public sealed partial record SubmissionView(
     [Id(0)]
     public bool IsUnsent { get; init; }
 
-    /// <summary>When it was sent.</summary>
     [Id(1)]
     public DateTimeOffset SentAt { get; init; }
 

@@ -13,7 +13,6 @@ public sealed partial record SyndicatedParty(OrganisationId Id, string Name)
     [Id(0)]
     public bool IsMember { get; init; }
 
-    /// <summary>Its own feed.</summary>
     public FeedId Feed => IsMember ? FeedId.OfMember(Id) : FeedId.OfCentre(Id);
 }
 
@@ -34,7 +33,6 @@ public sealed partial record SyndicatedText(string Language, string Title, strin
 /// <param name="Published">When it was first published.</param>
 /// <param name="Revised">When this revision was published; null for the first.</param>
 /// <param name="Centres">All centres that publish it, the owner first.</param>
-/// <param name="Tags">Its tags.</param>
 /// <param name="IsImported">True if it was imported from an external source.</param>
 /// <param name="Via">The URL of the imported original; null if it has none, or for an update written here.</param>
 /// <param name="Stands">The sort key in the requested feed, as in <see cref="FeedEntry"/>.</param>
@@ -72,7 +70,6 @@ public sealed partial record SyndicatedEntry(
     public ImmutableArray<Figure> Figures() =>
         Gallery.IsEmpty && Picture is { } onlyPicture ? [new(onlyPicture)] : Gallery;
 
-    /// <summary>Its files.</summary>
     [Id(0)]
     public ImmutableArray<AttachedFile> Files { get; init; } = [];
 
@@ -98,7 +95,6 @@ public sealed partial record SyndicatedEntry(
 /// <summary>An update that was removed from a feed.</summary>
 /// <param name="When">When it was removed.</param>
 /// <param name="Into">The update that it was merged into; null if it was withdrawn.</param>
-/// <param name="Owner">The owner of the update.</param>
 [GenerateSerializer, Immutable, Alias("syndicated-tombstone")]
 public sealed partial record Tombstone(
     UpdateId Update,

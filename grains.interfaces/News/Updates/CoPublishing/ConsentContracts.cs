@@ -15,7 +15,6 @@ public enum ConsentState
     /// <summary>Co-publishes it: the update shows the centre's name and appears in its feed.</summary>
     Accepted,
 
-    /// <summary>Declined.</summary>
     Declined,
 
     /// <summary>Withdrew its consent after accepting.</summary>
@@ -28,7 +27,6 @@ public enum ConsentAnswer
     /// <summary>Co-publish; possible also after declining or withdrawing.</summary>
     Accept,
 
-    /// <summary>Decline.</summary>
     Decline,
 
     /// <summary>Withdraw consent after accepting.</summary>
@@ -39,7 +37,6 @@ public enum ConsentAnswer
 }
 
 /// <summary>A centre and its consent.</summary>
-/// <param name="Id">The centre.</param>
 /// <param name="IsAskedAgain">True if it accepted an earlier text, and is invited again because of new content.</param>
 /// <param name="Comment">
 /// What it wrote with its answer. Only for the owner and the centre itself; null in lists.
@@ -68,7 +65,6 @@ public sealed partial record CentreConsent(
 }
 
 /// <summary>An invited centre's answer.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Comment">Words for the owner; null for none. They replace earlier ones.</param>
 /// <param name="Version">The version of the update that it answers to; null for the current one.</param>
 [GenerateSerializer, Immutable, Alias("invitation-answer")]
@@ -91,7 +87,6 @@ public sealed partial record ChangesSinceAnswer(
 );
 
 /// <summary>A co-publisher whose consent is for an earlier revision.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Revision">The last revision that it accepted.</param>
 /// <param name="Writing">
 /// The number of the text that it accepted. A draft has several before its first revision is published.

@@ -51,7 +51,6 @@ public sealed partial record ExternalUpdate(UpdateView Update, bool IsLocked, Mi
 /// <summary>The same in a list.</summary>
 /// <param name="ExternalId">Its id on the other website.</param>
 /// <param name="Id">Its id here.</param>
-/// <param name="State">Its state.</param>
 /// <param name="IsLocked">True once staff have edited, withdrawn or erased it.</param>
 [GenerateSerializer, Immutable, Alias("external-update-summary")]
 public sealed partial record ExternalUpdateSummary(string ExternalId, UpdateId Id, UpdateState State, bool IsLocked);

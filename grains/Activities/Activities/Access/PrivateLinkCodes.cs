@@ -23,7 +23,6 @@ internal sealed record StoredLink(PersonId? LinkPersonId, string Salt);
 
 /// <summary>The private links of a registration.</summary>
 /// <param name="OwnLink">The participant's own link.</param>
-/// <param name="SeatLink">The seat link.</param>
 /// <param name="LinkKindSentByMail">
 /// The one that e-mails have: the seat link if a partner gave the address, or a key that only writes changed it.
 /// </param>

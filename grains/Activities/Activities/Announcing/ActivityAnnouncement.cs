@@ -36,7 +36,6 @@ internal static partial class ActivityAnnouncement
     public static IEnumerable<UpdateId> IdsFor(ActivityId id, Activity activity) =>
         Enumerable.Range(0, activity.IsAnnounced ? activity.TimesUnlisted + 1 : 0).Select(it => IdFor(id, it));
 
-    /// <param name="activity">The activity.</param>
     /// <param name="organisers">The organisers' names, the owner's first.</param>
     /// <param name="reason">The reason for the last format or schedule change.</param>
     /// <param name="house">The name of the centre on whose premises it takes place.</param>

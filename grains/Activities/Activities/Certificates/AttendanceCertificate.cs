@@ -8,7 +8,6 @@ namespace NetworkBackend.Activities.Certificates;
 /// <summary>A certificate of attendance for one registration: one person by name, and their guests by number.</summary>
 /// <param name="Facts">The activity's description and times.</param>
 /// <param name="Registration">The mode of attendance and the size of the party.</param>
-/// <param name="ParticipantName">The person's name.</param>
 /// <param name="OrganiserNames">The organisers' names, the owner's first.</param>
 internal sealed record AttendanceCertificate(
     ActivityFacts Facts,

@@ -4,7 +4,6 @@ using NetworkBackend.Shared.Removals;
 namespace NetworkBackend.Activities.Participants;
 
 /// <summary>Corrected details of a participant.</summary>
-/// <param name="StoredRegistrant">The registrant as stored.</param>
 /// <param name="CorrectedRegistrant">The registrant with the corrected details.</param>
 /// <param name="ExtraStatements">Further statements for the same transaction.</param>
 /// <param name="NewPartySize">The number of people, for the same transaction; null to keep it.</param>

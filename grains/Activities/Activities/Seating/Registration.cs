@@ -7,11 +7,9 @@ namespace NetworkBackend.Activities.Seating;
 /// A registration, without the person's name or id. <see cref="Registrants"/> links it to a person, outside the
 /// journal, where it can be erased.
 /// </summary>
-/// <param name="Id">The registration's id.</param>
 /// <param name="Order">
 /// The position in the order of arrival. It stays the same until the registration switches modes.
 /// </param>
-/// <param name="Mode">The mode of attendance.</param>
 /// <param name="Party">The number of people.</param>
 /// <param name="ShareOf">The centre whose share of seats it uses.</param>
 /// <param name="Cause">The cause of the last change of state.</param>

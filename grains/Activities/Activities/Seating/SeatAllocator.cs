@@ -1,7 +1,6 @@
 namespace NetworkBackend.Activities.Seating;
 
 /// <summary>The result of changes to seats: the new state, and the registrations that changed.</summary>
-/// <param name="ResultingSeats">The resulting seats.</param>
 /// <param name="ChangedRegistrations">The changed registrations, in the order of their changes.</param>
 internal sealed record SeatAllocation(Seats ResultingSeats, ImmutableArray<Registration> ChangedRegistrations)
 {

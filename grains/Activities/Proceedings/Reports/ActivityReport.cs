@@ -9,7 +9,6 @@ namespace NetworkBackend.Proceedings.Reports;
 
 /// <summary>A text of the proceedings with its body.</summary>
 /// <param name="Part">The text's title and version.</param>
-/// <param name="Body">The body.</param>
 internal sealed record PartWithBody(ProceedingsPart Part, string Body);
 
 /// <summary>

@@ -3,7 +3,6 @@ namespace NetworkBackend.Consultations;
 /// <summary>
 /// The organisations that have written a section, an amendment or a comment. Only the event log knows them.
 /// </summary>
-/// <param name="Organisations">The authors.</param>
 /// <param name="ResponseWhenRead">The stored response, as it was before they were read.</param>
 internal sealed record ResponseAuthors(ImmutableArray<OrganisationId> Organisations, JointResponse ResponseWhenRead)
 {

@@ -11,10 +11,8 @@ internal sealed record RecordedText(TextRole Role, string Hash)
     /// <summary>The number of its section, comment or amendment.</summary>
     public int? PartNumber { get; init; }
 
-    /// <summary>The version of its section.</summary>
     public int? SectionVersion { get; init; }
 
-    /// <summary>The author of a statement.</summary>
     public OrganisationId? StatementAuthor { get; init; }
 
     /// <summary>The words of a section's title, which are read with the event.</summary>

@@ -17,7 +17,6 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>The events of a new version of a section.</summary>
-    /// <param name="writtenSection">The new version.</param>
     /// <param name="replaced">The organisation whose text the caller decided to replace; null if there is none.</param>
     private ImmutableArray<ConsultationEvent> NewVersionEvents(
         Caller by,

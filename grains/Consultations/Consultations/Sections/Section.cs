@@ -50,7 +50,6 @@ internal sealed record Section(
 }
 
 /// <summary>A section as a centre read it.</summary>
-/// <param name="Number">The section's number.</param>
 /// <param name="Version">The version that was read.</param>
 /// <param name="Hash">The hash of that version.</param>
 internal sealed record SignedSection(int Number, int Version, string Hash);

@@ -3,7 +3,6 @@ using System.Text.Json.Serialization;
 namespace NetworkBackend.Consultations;
 
 /// <summary>The submission of a response.</summary>
-/// <param name="Format">The file format.</param>
 /// <param name="Hash">SHA-256 of the file.</param>
 /// <param name="Bytes">The size of the file in bytes.</param>
 /// <param name="Stored">The hash of the stored file, which is kept as Base64.</param>

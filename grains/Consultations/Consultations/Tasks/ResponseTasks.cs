@@ -13,7 +13,6 @@ internal sealed record PartyDiscussion(ImmutableArray<WaitingContribution> Unans
 /// <summary>The tasks that a joint text gives a party, before and after its deadline.</summary>
 internal static class ResponseTasks
 {
-    /// <param name="jointText">The joint text.</param>
     /// <param name="party">One of its parties.</param>
     public static ImmutableArray<ResponseStep> ForParty(
         Consultation jointText,

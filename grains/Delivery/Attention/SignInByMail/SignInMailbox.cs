@@ -14,7 +14,6 @@ internal enum SignInAddressState
 }
 
 /// <summary>The last sign-in link of an address. Its key is issued when the e-mail is written.</summary>
-/// <param name="SignInKeyId">The id of that key.</param>
 /// <param name="RequestedAt">When its 15 minutes began.</param>
 /// <param name="ReturnPath">The path to open after the sign-in.</param>
 /// <param name="IsUsedOrRevoked">True if the key was used or revoked.</param>

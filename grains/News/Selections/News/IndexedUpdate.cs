@@ -22,9 +22,7 @@ internal sealed record NewsLabel(string Kind, string Value)
 internal readonly record struct LabelWithStartTime(NewsLabel Label, long SinceTicks);
 
 /// <summary>What selections need to know of an update that is or was in a feed. It has no texts.</summary>
-/// <param name="Id">The update.</param>
 /// <param name="FeedVersionAtJoining">The feed's version when it joined.</param>
-/// <param name="FirstPublishedAt">When it was first published.</param>
 /// <param name="JoinedTicks">
 /// When it joined the feed, in ticks. Never before its publication, which it is for old imported news.
 /// </param>

@@ -4,7 +4,6 @@ namespace NetworkBackend.Sources.Fetching;
 /// <param name="Address">An http or https URL.</param>
 /// <param name="ETag">The last <c>ETag</c>, unchanged.</param>
 /// <param name="LastModified">The last <c>Last-Modified</c>, unchanged.</param>
-/// <param name="AcceptedMediaTypes">The accepted media types.</param>
 internal sealed record FetchRequest(Uri Address, string? ETag, string? LastModified, string AcceptedMediaTypes)
 {
     /// <summary>The maximum size of the decompressed response in bytes; null for the default.</summary>

@@ -77,7 +77,6 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     /// The time of the next poll: rarely if the hub has delivered before, and early enough to renew the subscription.
     /// </summary>
     /// <param name="usual">The time without a hub.</param>
-    /// <param name="subscription">The subscription.</param>
     public static DateTimeOffset? NextPollTime(
         DateTimeOffset? usual,
         HubSubscriptionRecord? subscription,

@@ -43,10 +43,8 @@ internal static partial class DuplicateRules
         "velkommen", "velkomen", "the", "an", "and", "of", "to", "in", "on", "at", "with", "welcome");
 
     /// <summary>True if the keys prove that an item and an update are different, whatever their texts.</summary>
-    /// <param name="source">The source of the item.</param>
     /// <param name="item">The keys of the item. None of its stronger keys belongs to the update.</param>
     /// <param name="from">The source of the update; null if it was written here.</param>
-    /// <param name="update">The keys of the update.</param>
     public static bool AreDistinctByKeys(
         SourceId source,
         ImmutableArray<string> item,

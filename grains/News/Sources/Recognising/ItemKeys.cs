@@ -27,7 +27,6 @@ internal enum KeyKind
     /// <summary>Title, text and time, for items without an id.</summary>
     Said,
 
-    /// <summary>The text.</summary>
     Text,
 }
 

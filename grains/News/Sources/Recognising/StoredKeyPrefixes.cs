@@ -33,7 +33,6 @@ internal static class StoredKeyPrefixes
     public const string Text = "text:";
 
     /// <summary>The stored keys of an item, the most reliable first.</summary>
-    /// <param name="source">The source of the item.</param>
     /// <param name="page">The digest of a URL that it shares with other items.</param>
     public static ImmutableArray<string> ToStoredKeys(SourceId source, ImmutableArray<ItemKey> keys, string? page) =>
         [

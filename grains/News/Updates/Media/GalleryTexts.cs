@@ -4,7 +4,6 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Updates;
 
 /// <summary>A picture in an event.</summary>
-/// <param name="Id">The picture.</param>
 /// <param name="Hash">The hash of its caption and credit; null if it has neither.</param>
 internal sealed record PictureHash(PictureId Id, string? Hash);
 

@@ -4,7 +4,6 @@ namespace NetworkBackend.Updates;
 internal static class PictureConflicts
 {
     /// <summary>The pictures that the program wants; null if that is ambiguous.</summary>
-    /// <param name="sentPictures">What it sent.</param>
     /// <param name="storedContent">The current content.</param>
     /// <param name="earlier">
     /// The contents that it may have read instead. In a repeated request, the field that was left alone is the one

@@ -5,7 +5,6 @@ namespace NetworkBackend.Updates;
 /// <summary>An erasure of an update's texts, before it is recorded.</summary>
 /// <param name="Before">The update before the command.</param>
 /// <param name="After">The update after the command's correction and redactions.</param>
-/// <param name="ReasonHash">The hash of the reason for the erasure.</param>
 internal sealed record PendingErasure(UpdateId Id, Update Before, Update After, string ReasonHash)
 {
     /// <summary>The texts that the command's correction is about to store.</summary>

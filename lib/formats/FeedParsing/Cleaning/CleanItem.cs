@@ -12,7 +12,6 @@ namespace NetworkBackend.Sources.Cleaning;
 /// <param name="Url">Its URL without tracking parameters.</param>
 /// <param name="Published">The publication time; null if it is missing or implausible.</param>
 /// <param name="Language">The primary language subtag; null if it is unknown.</param>
-/// <param name="AuthorNames">Names.</param>
 /// <param name="PictureUrls">The URLs of its pictures. The text contains none.</param>
 /// <param name="OriginalItemDigest">A digest of the original item, which changes with any part of it.</param>
 internal sealed record CleanItem(

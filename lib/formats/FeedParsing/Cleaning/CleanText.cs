@@ -10,7 +10,6 @@ namespace NetworkBackend.Sources.Cleaning;
 /// <summary>A cleaned text.</summary>
 /// <param name="Markdown">The text for display.</param>
 /// <param name="Plain">The text for comparisons.</param>
-/// <param name="PictureUrls">The URLs of its pictures.</param>
 /// <param name="PictureDescriptions">
 /// The alternative texts of its pictures, which are in neither of the other texts.
 /// </param>

@@ -6,7 +6,6 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Sources.Cleaning;
 
 /// <summary>A picture in HTML.</summary>
-/// <param name="Url">Its URL.</param>
 /// <param name="Alt">Its alternative text; null if that says nothing.</param>
 /// <param name="Caption">Its caption as plain text; null for none.</param>
 internal sealed record HtmlFigure(string Url, string? Alt, string? Caption)

@@ -6,7 +6,6 @@ namespace NetworkBackend.Sources.Cleaning;
 
 /// <summary>Arranges the HTML of a post for a page that shows its title above the text, and its photos below.</summary>
 /// <param name="Title">The title that its author gave it; null if it has none.</param>
-/// <param name="Url">The URL of the post.</param>
 /// <param name="BaseUrl">The base URL of relative links.</param>
 internal sealed partial record PostLayout(string? Title, string? Url, Uri? BaseUrl)
 {

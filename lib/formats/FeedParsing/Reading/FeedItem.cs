@@ -11,10 +11,8 @@ internal sealed record FeedItem
 
     public string? Url { get; init; }
 
-    /// <summary>HTML.</summary>
     public string? ContentHtml { get; init; }
 
-    /// <summary>HTML.</summary>
     public string? SummaryHtml { get; init; }
 
     /// <summary>The base URL of relative links in the HTML.</summary>
@@ -42,8 +40,6 @@ internal sealed record FeedItem
 internal sealed record FeedDate(DateTimeOffset Instant, bool IsDateOnly);
 
 /// <summary>A file that belongs to an item.</summary>
-/// <param name="Url">Its URL.</param>
-/// <param name="MediaType">Its media type in the feed.</param>
 /// <param name="Length">Its size in the feed, in bytes.</param>
 /// <param name="IsImage">True if the feed describes it as an image.</param>
 /// <param name="Title">Plain text.</param>

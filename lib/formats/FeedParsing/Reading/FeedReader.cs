@@ -116,8 +116,6 @@ internal static class FeedReader
 }
 
 /// <summary>The context in which a feed is parsed.</summary>
-/// <param name="FeedUrl">The URL of the feed.</param>
 /// <param name="Now">The current time. Later dates are ignored.</param>
-/// <param name="Flaws">Collects flaws.</param>
 /// <param name="Language">The configured language of the source, which decides about local times.</param>
 internal sealed record FeedParseContext(Uri FeedUrl, DateTimeOffset Now, FlawList Flaws, string? Language = null);

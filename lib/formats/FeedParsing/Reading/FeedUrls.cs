@@ -7,7 +7,6 @@ internal static class FeedUrls
 {
     /// <summary>The absolute URL; null if it is not http or https.</summary>
     /// <param name="reference">The reference in the feed.</param>
-    /// <param name="baseUrl">The base URL.</param>
     /// <param name="flaws">Collects invalid URLs.</param>
     public static string? ToAbsoluteWebUrl(string? reference, Uri baseUrl, FlawList flaws)
     {

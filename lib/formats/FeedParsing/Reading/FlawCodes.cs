@@ -3,7 +3,6 @@ namespace NetworkBackend.Sources.Reading;
 /// <summary>The flaws that feeds can have. The codes are public.</summary>
 internal static class FlawCodes
 {
-    /// <summary>The document is empty.</summary>
     public const string Empty = "feed.empty";
 
     /// <summary>The document is neither a feed nor an HTML page.</summary>

@@ -39,7 +39,6 @@ internal sealed record ParsedFeed
     /// <summary>Its own URL, which is the topic of a WebSub subscription.</summary>
     public string? SelfUrl { get; init; }
 
-    /// <summary>Its WebSub hubs.</summary>
     public ImmutableArray<string> WebSubHubUrls { get; init; } = [];
 
     /// <summary>How often it may be polled.</summary>

@@ -5,7 +5,6 @@ using NetworkBackend.Lists.Tables;
 namespace NetworkBackend.Lists.Files.Word;
 
 /// <summary>Collects the text of a cell or a paragraph as its author sees it, with tracked changes accepted.</summary>
-/// <param name="styles">The document's styles.</param>
 /// <param name="readTable">Reads a table within the text, and returns what it says.</param>
 internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTable)
 {

@@ -42,7 +42,6 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
     /// <summary>The networks that it can name.</summary>
     public NetworkChoice NetworkOptions { get; private init; } = NetworkChoice.None;
 
-    /// <summary>Its next dates.</summary>
     public ImmutableArray<Occurrence> NextDates { get; init; } = [];
 
     /// <summary>The days of the last weeks on which it took place, or that have a count.</summary>

@@ -40,14 +40,12 @@ public sealed record PersonalDataQuestion(
 }
 
 /// <summary>A file whose hidden properties, or incomplete check, staff should know about.</summary>
-/// <param name="Name">The file name.</param>
 /// <param name="Properties">Its authors and title, and how much of it was checked.</param>
 public sealed record FileNeedingReview(string Name, FileProperties Properties);
 
 /// <summary>A part of a text with marked findings.</summary>
 /// <param name="Text">The lines that contain them.</param>
 /// <param name="FindingRanges">The positions of the findings in it, in order.</param>
-/// <param name="FindingKinds">The kinds of the findings.</param>
 public sealed record MarkedPassage(
     string Text,
     ImmutableArray<(int From, int To)> FindingRanges,

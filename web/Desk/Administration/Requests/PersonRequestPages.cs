@@ -8,7 +8,6 @@ namespace NetworkBackend.Web.Desk.Requests;
 
 /// <summary>The model of the page with everything about somebody.</summary>
 /// <param name="SubjectToErase">The ids to erase.</param>
-/// <param name="Data">What is stored.</param>
 public sealed record StoredDataModel(string PersonName, DataSubject SubjectToErase, StoredData Data);
 
 /// <summary>

@@ -18,7 +18,6 @@ public enum MissingSetupStep
 }
 
 /// <summary>How far a centre has come, as operators see it.</summary>
-/// <param name="LeaderNames">The names of its leaders.</param>
 /// <param name="MissingSteps">What it still lacks.</param>
 /// <param name="FailingSourceCount">The number of its sources that do not work.</param>
 public sealed record CentreSetup(

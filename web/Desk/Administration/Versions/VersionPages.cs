@@ -13,7 +13,6 @@ public sealed record VersionWithAuthor(VersionInList Version, string? AuthorName
 
 /// <summary>The model of the list of versions.</summary>
 /// <param name="Title">The title of what was written.</param>
-/// <param name="TextPageUrl">Its page.</param>
 /// <param name="VersionListLinks">The path of the list.</param>
 /// <param name="CurrentVersion">The number of the current version.</param>
 /// <param name="Versions">The versions, newest first.</param>

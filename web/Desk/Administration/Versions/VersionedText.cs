@@ -29,7 +29,6 @@ internal interface IVersionedTextKind : ISingleton
 }
 
 /// <summary>What an earlier version says.</summary>
-/// <param name="Fields">Its texts.</param>
 /// <param name="RestoreAsNewVersion">
 /// Writes them as a new version, given the command and the version that it expects.
 /// </param>

@@ -11,7 +11,6 @@ using NetworkBackend.Web.Desk.Responses.Paragraphs;
 namespace NetworkBackend.Web.Desk.Responses;
 
 /// <summary>The model of a consultation with its joint text, for the parties.</summary>
-/// <param name="Consultation">The consultation.</param>
 /// <param name="Response">The text; null if there is none that the caller may see.</param>
 public sealed record ManageResponseModel(ConsultationView Consultation, ResponseView? Response)
 {

@@ -11,8 +11,6 @@ namespace NetworkBackend.Web.Desk.Materials;
 
 /// <summary>A file as it arrives in a form.</summary>
 /// <param name="FieldName">The field with the file.</param>
-/// <param name="Name">The name of the file.</param>
-/// <param name="Content">The file.</param>
 internal sealed record UploadedFormFile(string FieldName, string Name, Stream Content);
 
 /// <summary>
@@ -54,7 +52,6 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
 
     /// <summary>Receives a file and stores it. Returns the field that the form has instead.</summary>
     /// <param name="by">The caller, an editor of the organisation.</param>
-    /// <param name="sentFile">The file.</param>
     /// <param name="time">Shared by the files of the form.</param>
     /// <param name="cancellation">Stops receiving.</param>
     public async Task<KeyValuePair<string, StringValues>> StoreFileAsFormField(

@@ -14,7 +14,6 @@ namespace NetworkBackend.Web.Desk.Recommendations;
 
 /// <summary>The model of a report's recommendations.</summary>
 /// <param name="ReportUpdate">The update that has the report.</param>
-/// <param name="Recommendations">The recommendations.</param>
 /// <param name="ServicesWithNobodyToAnswer">The services where nobody can answer.</param>
 public sealed record RecommendationsModel(
     UpdateView ReportUpdate,

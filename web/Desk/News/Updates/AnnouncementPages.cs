@@ -6,7 +6,6 @@ using NetworkBackend.Web.Desk.Responses;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of an announcement.</summary>
-/// <param name="Update">The announcement.</param>
 /// <param name="AnnouncedSource">Its activity or joint text.</param>
 public sealed record AnnouncementModel(UpdateView Update, Announced AnnouncedSource)
 {

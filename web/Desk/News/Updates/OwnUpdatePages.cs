@@ -43,7 +43,6 @@ public sealed record UpdateListModel(
 
 /// <summary>Updates in a list.</summary>
 /// <param name="Status">Their status; null for any.</param>
-/// <param name="Updates">The updates.</param>
 /// <param name="HasMore">True if there are more than these.</param>
 public sealed record UpdateGroup(UpdateStatus? Status, ImmutableArray<StaffUpdate> Updates, bool HasMore)
 {

@@ -15,7 +15,6 @@ using static NetworkBackend.Web.Desk.Updates.AnnouncementPages;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of an update's edit form.</summary>
-/// <param name="Id">The update's id.</param>
 /// <param name="StoredUpdate">The stored update; null for a new one.</param>
 /// <param name="CentresWithNobodyToAnswer">The centres for which nobody can answer at the desk.</param>
 /// <param name="PreviewContent">What was typed, to show it as it will look; else null.</param>

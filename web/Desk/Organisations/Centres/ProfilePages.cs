@@ -15,9 +15,6 @@ namespace NetworkBackend.Web.Desk.Centres;
 
 /// <summary>The model of the page about a centre and its opening hours.</summary>
 /// <param name="Centre">The stored centre.</param>
-/// <param name="ProfileForm">The form of its profile.</param>
-/// <param name="OpeningHoursModel">Its opening hours.</param>
-/// <param name="WeekForm">Their form.</param>
 /// <param name="ShowsHoursFirst">True at the address of the hours, where they come first.</param>
 public sealed record CentreModel(
     CentreView Centre,

@@ -10,14 +10,12 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Colleagues;
 
 /// <summary>A sign-in link to hand over.</summary>
-/// <param name="RecipientName">The person's name.</param>
 /// <param name="SignInUrl">The complete URL.</param>
 /// <param name="ReplacesEarlierLink">False for a new colleague, who has had none.</param>
 public sealed record SignInLinkModel(string RecipientName, string SignInUrl, bool ReplacesEarlierLink);
 
 /// <summary>An organisation's staff.</summary>
 /// <param name="Staff">The staff, by name.</param>
-/// <param name="SignInAddresses">Their sign-in addresses.</param>
 public sealed record ColleaguesModel(
     ImmutableArray<StaffView> Staff,
     ImmutableArray<SignInAddressView> SignInAddresses

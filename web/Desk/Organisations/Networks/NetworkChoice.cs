@@ -9,7 +9,6 @@ namespace NetworkBackend.Web.Desk.Networks;
 /// <param name="Options">Those in which the organisation may post, and those that the item has.</param>
 /// <param name="SuggestedNetwork">The one that a new item begins with; null for none.</param>
 /// <param name="NationalNetwork">The national network, if a new joint item can go there.</param>
-/// <param name="NationalMembers">Its members.</param>
 public sealed record NetworkChoice(
     ImmutableArray<(string Value, string Label)> Options,
     NetworkId? SuggestedNetwork,
@@ -26,7 +25,6 @@ public sealed record NetworkChoice(
     public static NetworkChoice None { get; } =
         new(Options: [], SuggestedNetwork: null, NationalNetwork: null, NationalMembers: []);
 
-    /// <param name="owner">The item's owner.</param>
     /// <param name="storedNetworks">The item's networks; null for a new item.</param>
     /// <param name="cancellation">Stops waiting.</param>
     internal static async Task<NetworkChoice> Load(

@@ -9,7 +9,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Networks;
 
 /// <summary>An item that a coordinator is about to remove from its network.</summary>
-/// <param name="ItemId">The item's id.</param>
 /// <param name="ConsequenceText">What happens to it, in words.</param>
 /// <param name="RemovalCommand">The command of its grain.</param>
 public sealed record RemovableItem(

@@ -11,7 +11,6 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Web.Desk.OpenDoors;
 
 /// <summary>The model of a centre's opening hours at the desk.</summary>
-/// <param name="Hours">The hours in the form.</param>
 /// <param name="StoredVersion">The version that it is based on; 0 if there are none yet.</param>
 /// <param name="PendingSeasonQuestion">The season that the desk asks about; null for none.</param>
 /// <param name="NeedsConfirmation">True if somebody should confirm the hours.</param>

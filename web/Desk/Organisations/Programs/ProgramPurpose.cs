@@ -5,7 +5,6 @@ using NetworkBackend.Web.Desk.Words;
 namespace NetworkBackend.Web.Desk.Programs;
 
 /// <summary>What a leader wants a program to do, and the narrowest scopes for that.</summary>
-/// <param name="FormValue">Its value in the form.</param>
 /// <param name="Label">Its text.</param>
 /// <param name="PermissionsText">What the program can then do, in plain words.</param>
 /// <param name="ManualPageSlug">The page of the integrators' manual to begin with.</param>

@@ -28,12 +28,10 @@ public sealed record SignInModel(string SignInCode, string ReturnPath)
 }
 
 /// <summary>A session of somebody other than the person whom a link signs in.</summary>
-/// <param name="PersonName">The name of its person.</param>
 /// <param name="HomePath">The path of its first page.</param>
 public sealed record OtherSession(string PersonName, string HomePath);
 
 /// <summary>The model of the page that asks for a recent sign-in.</summary>
-/// <param name="ReturnPath">The path to return to.</param>
 /// <param name="HasPasskey">True if the caller has a passkey for this organisation.</param>
 public sealed record ConfirmIdentityModel(string ReturnPath, bool HasPasskey)
 {

@@ -16,7 +16,6 @@ namespace NetworkBackend.Web.Desk.Forms;
 /// The version that the command expects. With a conflict there is none, so the command is refused, unless the same form
 /// was saved before: then it gets its first answer, and its sender does not see their own text as somebody else's.
 /// </param>
-/// <param name="Files">The attached files.</param>
 internal sealed record SubmittedEdit(
     DeskRequest MergedRequest,
     long ExpectedVersion,

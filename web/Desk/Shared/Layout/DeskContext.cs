@@ -130,7 +130,6 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     internal IEnumerable<(string Value, string Label)> OtherOrganisationOptions =>
         OtherCentreOptions.Concat(PartnerOptions);
 
-    /// <summary>The ids of the other regional centres.</summary>
     internal IEnumerable<string> OtherRegionalCentreIds =>
         Site
             .Centres.Where(it => it.Id != Organisation && it.Profile.Kind == CentreKind.Regional)

@@ -6,7 +6,6 @@ namespace NetworkBackend.Web.Desk.Layout;
 /// <param name="HomePath">The path of the start page, with which the others begin.</param>
 internal readonly record struct DeskLinks(string HomePath)
 {
-    /// <summary>The sign-in page.</summary>
     public const string SignIn = "/logg-inn";
 
     /// <summary>The choice between organisations, for people with several.</summary>

@@ -18,7 +18,6 @@ internal enum MenuPart
 }
 
 /// <summary>An entry of the desk's menu. Each is a property of its section, and found by type.</summary>
-/// <param name="Order">Entries are in this order.</param>
 /// <param name="SelectPath">Picks its address.</param>
 /// <param name="GetLabel">Its text.</param>
 internal sealed partial record DeskMenuEntry(

@@ -36,12 +36,9 @@ public sealed class FieldTooLongException(int maxLength, bool isList = false) : 
 }
 
 /// <summary>A request to the desk.</summary>
-/// <param name="Context">The rendering context.</param>
 /// <param name="Path">The complete path.</param>
 /// <param name="RouteValues">The route values, by name.</param>
-/// <param name="Query">The query string.</param>
 /// <param name="UserAgent">The browser's <c>User-Agent</c>.</param>
-/// <param name="BrowserSessions">The sessions of this browser.</param>
 public sealed record DeskRequest(
     DeskContext Context,
     string Path,

@@ -29,7 +29,6 @@ public sealed record DeskResponse
     /// <summary>The media type of the page: HTML, or JSON for the desk's own script.</summary>
     public string MediaType { get; init; } = "text/html; charset=utf-8";
 
-    /// <summary>The HTTP status.</summary>
     public int StatusCode { get; init; } = StatusCodes.Status200OK;
 
     /// <summary>The path to redirect to.</summary>

@@ -5,7 +5,6 @@ namespace NetworkBackend.Web.Desk.UnsavedTexts;
 /// <summary>What the forms of one page need to show unsaved input.</summary>
 internal sealed class PageForms
 {
-    /// <summary>The path of the request.</summary>
     public string RequestPath { get; init; } = "";
 
     /// <summary>The path that opens the page; null if that is unknown.</summary>

@@ -115,7 +115,6 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>
     /// Prepares a submitted form for being shown again. Its files have arrived, so they need not be chosen again.
     /// </summary>
-    /// <param name="request">The form.</param>
     /// <param name="isPage">True if its path is also that of a page.</param>
     public static DeskRequest PrepareSubmittedForm(DeskRequest request, bool isPage)
     {

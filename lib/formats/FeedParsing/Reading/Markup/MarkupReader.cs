@@ -8,7 +8,6 @@ namespace NetworkBackend.Sources.Reading.Markup;
 /// real sites send. AngleSharp.Xml has no limit on attributes, takes seconds for 40,000 of them, and turns
 /// "Rus &amp; psyke" into "Rus &amp;psyke".
 /// </remarks>
-/// <param name="text">The markup.</param>
 /// <param name="flaws">Collects faults.</param>
 /// <param name="asHtml">True to skip scripts, styles and similar elements like HTML does.</param>
 internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)

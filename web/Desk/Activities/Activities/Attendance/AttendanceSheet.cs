@@ -21,7 +21,6 @@ internal static class AttendanceSheet
             "Food", "Overnight stay", "Transport"];
 
     /// <summary>Returns the file: all that are not cancelled, sorted by name.</summary>
-    /// <param name="allRegistrations">The registrations.</param>
     /// <param name="days">The days of an activity over several. Each has a column.</param>
     /// <param name="isEnglish">False for Bokmål, which the desk in Nynorsk also gives.</param>
     public static byte[] ToCsv(

@@ -8,13 +8,11 @@ namespace NetworkBackend.Web.Desk.Activities.DoorLinks;
 
 /// <summary>The model of the volunteers' check-in list.</summary>
 /// <param name="CheckInList">The activity and who comes.</param>
-/// <param name="DoorLinkCode">The code of the link.</param>
 public sealed record CheckInModel(DoorView CheckInList, string DoorLinkCode)
 {
     /// <summary>True after the button that opens the list.</summary>
     public bool IsListOpened { get; init; }
 
-    /// <summary>The participants, by name.</summary>
     public IEnumerable<DoorPerson> ParticipantsByName =>
         CheckInList.People.OrderBy(it => it.Name, NorwegianOrder.NameComparer);
 }

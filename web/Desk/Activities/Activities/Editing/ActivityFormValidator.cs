@@ -12,7 +12,6 @@ using NetworkBackend.Web.Desk.Words;
 namespace NetworkBackend.Web.Desk.Activities.Editing;
 
 /// <summary>The model of the question whether something unusual is meant.</summary>
-/// <param name="WarningText">What is unusual.</param>
 /// <param name="CanSkipHolidays">True if leaving out the holidays is an answer.</param>
 public sealed record UnusualInputQuestion(string WarningText, bool CanSkipHolidays);
 

@@ -54,7 +54,6 @@ internal static class ProgrammeLines
     /// </summary>
     /// <param name="before">The stored activity; null for a new one.</param>
     /// <param name="starts">The start of the activity.</param>
-    /// <param name="ends">Its end.</param>
     /// <returns>The sessions, or the first line that is no session.</returns>
     public static (ImmutableArray<ProgrammeSession> Sessions, string? Wrong) Parse(
         string text,

@@ -33,7 +33,6 @@ internal static partial class ProgrammeParser
     internal sealed record Session(DateTime Starts, DateTime Ends, string Title);
 
     /// <param name="starts">The start of the activity.</param>
-    /// <param name="ends">Its end.</param>
     /// <param name="moved">
     /// By how much the activity moved since the text was written. Dates that were right before it move, too.
     /// </param>

@@ -12,7 +12,6 @@ namespace NetworkBackend.Web.Desk.Responses.Consultations;
 
 /// <summary>The model of the list of consultations.</summary>
 /// <param name="OwnConsultations">Those that the organisation added or responds to.</param>
-/// <param name="OtherOpenConsultations">Other open consultations.</param>
 public sealed record ConsultationListModel(
     ImmutableArray<ConsultationView> OwnConsultations,
     ImmutableArray<ConsultationView> OtherOpenConsultations

@@ -11,8 +11,6 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Responses.Sections;
 
 /// <summary>The model of a section's page.</summary>
-/// <param name="Consultation">The consultation.</param>
-/// <param name="SectionNumber">The section's number.</param>
 /// <param name="Section">The stored section; null for a new one.</param>
 public sealed record SectionModel(
     ConsultationView Consultation,

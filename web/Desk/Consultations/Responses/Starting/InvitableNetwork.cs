@@ -5,7 +5,6 @@ using NetworkBackend.Web.Desk.Setup;
 namespace NetworkBackend.Web.Desk.Responses.Starting;
 
 /// <summary>A network whose centres a lead can ask with one tick.</summary>
-/// <param name="Id">The network.</param>
 /// <param name="OtherActiveCentres">Its other centres that have not closed down.</param>
 internal sealed record InvitableNetwork(NetworkId Id, ImmutableArray<OrganisationId> OtherActiveCentres)
 {
