@@ -4,10 +4,10 @@ using NetworkBackend.Api.Agendas.Reconciling;
 using NetworkBackend.Api.Centres;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.Consultations;
-using NetworkBackend.Api.Evidence;
 using NetworkBackend.Api.Feeds;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Selections;
+using NetworkBackend.Api.Statistics;
 using NetworkBackend.Api.Updates;
 using NetworkBackend.Api.Webhooks;
 
@@ -53,7 +53,7 @@ internal static class MainJobs
                 {
                     Path = "/v1/activities?from=2026-01-01&to=2026-12-31",
                 },
-                new(EvidenceOperations.GetAttendance, "Get a centre's statistics of attendance for a year.")
+                new(StatisticsOperations.GetAttendance, "Get a centre's statistics of attendance for a year.")
                 {
                     Path = "/v1/evidence/attendance?centre=sagatun&year=2026",
                 },

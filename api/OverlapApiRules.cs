@@ -6,7 +6,7 @@ using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Members;
 using NetworkBackend.Api.Networks;
 using NetworkBackend.Api.Offerings;
-using NetworkBackend.Api.OpenDoors;
+using NetworkBackend.Api.OpeningHours;
 using NetworkBackend.Api.Pages;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Api.Updates;
@@ -22,7 +22,7 @@ internal static class OverlapApiRules
         new(
             [
                 CentreOperations.PutCentre,
-                OpenDoorsOperations.PutHours,
+                OpeningHoursOperations.PutHours,
                 NetworkOperations.PutNetwork,
                 MemberOperations.PutMember,
                 PageOperations.PutPage,

@@ -1,12 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Journals;
 using NetworkBackend.Keys;
 using NetworkBackend.Networks;
-using NetworkBackend.Push;
 using NetworkBackend.Requests;
+using NetworkBackend.WebSub;
 
 namespace NetworkBackend;
 
@@ -86,10 +86,10 @@ public static class GrainAccess
         /// <summary>
         /// Returns the grain that owns an outbox, by its stream. Streams have the names of their grains.
         /// </summary>
-        public ITells Teller(string stream) => grains.GetGrain<ITells>(GrainId.Parse(stream, null));
+        public IOutboxOwner Teller(string stream) => grains.GetGrain<IOutboxOwner>(GrainId.Parse(stream, null));
 
         /// <summary>Returns the grain that has deadlines, by its stream.</summary>
-        public IActsWhenDue ActsWhenDue(string stream) => grains.GetGrain<IActsWhenDue>(GrainId.Parse(stream, null));
+        public IHasDeadlines ActsWhenDue(string stream) => grains.GetGrain<IHasDeadlines>(GrainId.Parse(stream, null));
 
         /// <summary>The WebSub topic of a document, by its URL.</summary>
         public ITopicGrain Topic(string address) =>

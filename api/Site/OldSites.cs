@@ -40,7 +40,7 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
         {
             if (
                 address is { Length: > 0 and < MaxSearchLength }
-                && await grains.PageQueries.MovedTo(address, request.Host.Host, isOnlyOfHost, http.RequestAborted)
+                && await grains.PageQueries.GetRedirectTarget(address, request.Host.Host, isOnlyOfHost, http.RequestAborted)
                     is { } there
             )
             {
@@ -53,7 +53,7 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
 
     /// <summary>The page of the centre whose earlier site had this host; null if the host had none.</summary>
     public Task<string?> FindCentrePageByHost(string host, CancellationToken cancellation) =>
-        grains.PageQueries.MovedTo("?", host, isOnlyOfHost: true, cancellation);
+        grains.PageQueries.GetRedirectTarget("?", host, isOnlyOfHost: true, cancellation);
 
     /// <summary>The path or query under which the content is known; null for the front page.</summary>
     internal static string? OldAddressFromWordPressQuery(IQueryCollection query)

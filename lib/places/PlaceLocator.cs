@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 
 namespace NetworkBackend.Places;
 
@@ -23,7 +23,7 @@ internal sealed record SoughtPlace(
     /// The answer to the visitor. A centre that takes no visits, or that cannot be placed, does not count as near.
     /// </summary>
     /// <param name="doors">The opening statuses of all centres, with their distances from the place.</param>
-    public DoorsFromPlace ToNearestCentresResult(ImmutableArray<Door> doors) =>
+    public OpeningStatusesNearPlace ToNearestCentresResult(ImmutableArray<OpeningStatus> doors) =>
         new(
             Name,
             doors,

@@ -1,11 +1,11 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Members;
+using NetworkBackend.Minutes;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
-using NetworkBackend.Proceedings;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Silo.Demo;
 
@@ -93,7 +93,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         );
         if (activity.WhyChanged is { } why)
         {
-            ShapeChange change = new(
+            ScheduleChange change = new(
                 activity.Format == ActivityFormat.Digital ? ActivityShape.Digital : ActivityShape.Physical,
                 Physical: null,
                 Digital: null,
@@ -165,7 +165,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
 
     private async Task WriteProceedings(DemoFile demo, DemoFile.Activity activity, CancellationToken cancellation)
     {
-        var grain = grains.Proceedings(IdOf(activity));
+        var grain = grains.Minutes(IdOf(activity));
         var language = activity.Title.Language;
         foreach (var (i, question) in (activity.GroupWork ?? []).Index())
         {
@@ -175,7 +175,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
                     : $"Gruppene ga {question.Answers} svar.";
             PartText text = new(question.Asked, question.Notes ?? count);
             var command = DemoSteps.CommandFor("ask", $"{activity.Id}/{i}");
-            DemoSteps.ThrowIfRefused(await grain.Write(command, PartId.OfQuestion(i + 1), 0, text, cancellation));
+            DemoSteps.ThrowIfRefused(await grain.WritePart(command, PartId.OfQuestion(i + 1), 0, text, cancellation));
         }
 
         if (activity.Minutes is { } minutes)
@@ -183,7 +183,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             var owner = OrganisersOf(demo, activity)[0].Value;
             PartText text = new(minutes.Title, demo.AppendNoticeIfExample(owner, minutes.Text, language));
             var command = DemoSteps.CommandFor("minutes", activity.Id);
-            DemoSteps.ThrowIfRefused(await grain.Write(command, PartId.Minutes, 0, text, cancellation));
+            DemoSteps.ThrowIfRefused(await grain.WritePart(command, PartId.Minutes, 0, text, cancellation));
         }
     }
 

@@ -1,9 +1,9 @@
-using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Members;
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Silo.Demo;
 
@@ -32,7 +32,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
     {
         var grain = GrainOf(consultation);
         DemoSteps.ThrowIfRefused(
-            await grain.Submit(
+            await grain.SubmitResponse(
                 DemoSteps.CommandFor("submit", consultation.Id),
                 new NewSubmission(
                     ResponseFormat.Docx,
@@ -149,7 +149,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         var grain = GrainOf(consultation);
         OrganisationId centre = new(dissent.Centre);
         var subject = $"{consultation.Id}/{centre}";
-        var response = await grain.Response(Caller.System, cancellation);
+        var response = await grain.GetResponse(Caller.System, cancellation);
         DemoSteps.ThrowIfRefused(response);
 
         GivenVerdict verdict = new(Verdict.Dissent, Except: [], dissent.Text, SectionsRead(response.Value!));

@@ -1,7 +1,7 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Silo.Demo;

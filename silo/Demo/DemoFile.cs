@@ -6,7 +6,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Centres;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Updates;

@@ -43,7 +43,7 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
         foreach (var centre in demo.Examples)
         {
             DemoSteps.ThrowIfRefused(
-                await person.Grant(
+                await person.GrantRole(
                     DemoSteps.CommandFor(GrantStep, centre),
                     new OrganisationId(centre),
                     Role.Leader,
@@ -111,7 +111,7 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
         }
 
         var id = KeyId.In(SignInChain.Next(previous))!.Value;
-        var next = await grains.ApiKey(id).IssueAfter(command, request, previous, cancellation);
+        var next = await grains.ApiKey(id).IssueNextInChain(command, request, previous, cancellation);
         return next.Value?.Secret;
     }
 }

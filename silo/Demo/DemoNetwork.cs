@@ -1,9 +1,9 @@
 using System.Globalization;
 using NetworkBackend.Centres;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Weekly;
 
@@ -121,7 +121,7 @@ internal sealed class DemoNetwork(
         DemoSteps.ThrowIfRefused(
             await grains
                 .Centre(new OrganisationId(centre.Id))
-                .Put(DemoSteps.CommandFor("centre", centre.Id), profile, cancellation)
+                .SaveProfile(DemoSteps.CommandFor("centre", centre.Id), profile, cancellation)
         );
         if (
             await pictures.StorePicture(new OrganisationId(centre.Id), centre.Picture, folder, cancellation) is
@@ -131,7 +131,7 @@ internal sealed class DemoNetwork(
             DemoSteps.ThrowIfRefused(
                 await grains
                     .Centre(new OrganisationId(centre.Id))
-                    .Put(
+                    .SaveProfile(
                         DemoSteps.CommandFor("centre-picture", centre.Id),
                         profile with
                         {
@@ -157,7 +157,7 @@ internal sealed class DemoNetwork(
             DemoSteps.ThrowIfRefused(
                 await grains
                     .Hours(new OrganisationId(centre.Id))
-                    .Put(DemoSteps.CommandFor("hours", centre.Id), writtenHours, cancellation)
+                    .SaveHours(DemoSteps.CommandFor("hours", centre.Id), writtenHours, cancellation)
             );
         }
     }
@@ -166,7 +166,7 @@ internal sealed class DemoNetwork(
         DemoSteps.ThrowIfRefused(
             await grains
                 .Member(new OrganisationId(organisation.Id))
-                .Put(
+                .SaveProfile(
                     DemoSteps.CommandFor("member", organisation.Id),
                     new MemberProfile(
                         organisation.Kind,
@@ -192,7 +192,7 @@ internal sealed class DemoNetwork(
         DemoSteps.ThrowIfRefused(
             await grains
                 .Network(id)
-                .Put(
+                .SaveProfile(
                     DemoSteps.CommandFor("network", network.Id),
                     new NetworkProfile(
                         network.Kind,
@@ -212,7 +212,7 @@ internal sealed class DemoNetwork(
             {
                 var membership = grains.Membership(id, new OrganisationId(member.Id));
                 DemoSteps.ThrowIfRefused(
-                    await membership.Invite(
+                    await membership.InviteOrganisation(
                         DemoSteps.CommandFor("invite", $"{network.Id}/{member.Id}"),
                         member.Role,
                         cancellation

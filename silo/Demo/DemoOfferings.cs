@@ -1,8 +1,8 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Silo.Demo;
@@ -52,7 +52,7 @@ internal sealed class DemoOfferings(IGrainFactory grains, TimeProvider clock)
         {
             var counts = DemoDates.CountsSinceStart(times, usualPeople, today);
             var command = DemoSteps.CommandFor("count", offering.Id);
-            DemoSteps.ThrowIfRefused(await grain.CountDays(command, counts, cancellation));
+            DemoSteps.ThrowIfRefused(await grain.RecordHeadCounts(command, counts, cancellation));
         }
     }
 

@@ -34,7 +34,7 @@ internal static class DemoSteps
     /// Delivers the outbox messages of a demo item, with ten attempts in ten seconds at most. The outbox sweeper
     /// delivers the rest.
     /// </summary>
-    public static async Task DeliverOutbox(ITells grain, TimeProvider clock, CancellationToken cancellation)
+    public static async Task DeliverOutbox(IOutboxOwner grain, TimeProvider clock, CancellationToken cancellation)
     {
         for (var i = 0; i < Attempts && !await grain.DispatchOutbox(cancellation); i++)
         {

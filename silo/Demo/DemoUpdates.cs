@@ -1,8 +1,8 @@
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Recommendations;
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.Demo;
@@ -97,7 +97,7 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
 
         var grain = grains.Recommendations(report);
         DemoSteps.ThrowIfRefused(
-            await grain.Write(
+            await grain.ReplaceRecommendations(
                 DemoSteps.CommandFor("recommend", report.Value),
                 [
                     .. allRecommendations.Select(it => new WrittenRecommendation(
@@ -114,7 +114,7 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
         {
             DateOnly? again = recommendation.DaysAhead is { } days ? Oslo.DayOf(clock.GetUtcNow()).AddDays(days) : null;
             DemoSteps.ThrowIfRefused(
-                await grain.Answer(
+                await grain.RecordAnswer(
                     DemoSteps.CommandFor("answer-recommendation", $"{report}/{i + 1}"),
                     i + 1,
                     new(recommendation.Answer!.Value, recommendation.Said!, again),

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.UnsavedTexts;

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Silo.Hosting;
@@ -49,7 +49,7 @@ internal sealed partial class ClockCheckService(
                 grains.HearingWatch.Start(cancellation),
                 grains.Hub.Start(cancellation),
                 grains.Dispatcher.Start(cancellation),
-                grains.HouseWatch.Start(cancellation)
+                grains.VenueChangeRelay.Start(cancellation)
             );
         }
 

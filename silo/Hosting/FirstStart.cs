@@ -49,7 +49,7 @@ internal sealed class FirstStart(
                 : SetUpInstallation(loadDemo, cancellation)
         );
 
-        await retry.RunWithRetry(grains.HouseWatch.Start, cancellation);
+        await retry.RunWithRetry(grains.VenueChangeRelay.Start, cancellation);
 
         // Last: a start that may still be refused must not call other servers.
         await RunStepsWithRetry(

@@ -4,7 +4,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Members;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 
@@ -97,7 +97,7 @@ internal sealed partial class FormerStaffErasure(
         foreach (var (person, centre) in roles)
         {
             Command command = new(Caller.System, $"closed/{centre}/{person}/{now:O}", "") { IsExpiry = true };
-            await grains.Person(new(person)).Revoke(command, new OrganisationId(centre), cancellation);
+            await grains.Person(new(person)).RevokeRole(command, new OrganisationId(centre), cancellation);
         }
     }
 

@@ -113,7 +113,7 @@ internal sealed partial class RepeatedErasures(
     private async Task RecordInJournal(string stream, ImmutableArray<Erasure> texts, CancellationToken cancellation)
     {
         ImmutableArray<string> hashes = [.. texts.Select(it => it.ErasedId)];
-        await GrainOf(stream).EraseAgain(CommandFor(texts[0]), hashes, Reason, cancellation);
+        await GrainOf(stream).ReplayErasure(CommandFor(texts[0]), hashes, Reason, cancellation);
         if ((await new TextVerifier(database).Verify(stream, hashes, cancellation)).Break is { } journalBreak)
         {
             NotRecorded(stream, journalBreak.Problem);
@@ -124,8 +124,8 @@ internal sealed partial class RepeatedErasures(
         }
     }
 
-    private IErasesAgain GrainOf(string stream) =>
-        grains.GetGrain<IErasesAgain>(GrainId.Parse(stream, CultureInfo.InvariantCulture));
+    private IReplaysErasures GrainOf(string stream) =>
+        grains.GetGrain<IReplaysErasures>(GrainId.Parse(stream, CultureInfo.InvariantCulture));
 
     private static Command CommandFor(Erasure erasure) => RestoreCommands.ForErasure(erasure.SequenceNumber);
 

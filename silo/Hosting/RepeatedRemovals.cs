@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Attention;
 using NetworkBackend.Journals;
+using NetworkBackend.Notifications;
 using NetworkBackend.Restores;
 using NetworkBackend.Shared.Installations;
 using NetworkBackend.Shared.Removals;
@@ -46,7 +46,7 @@ internal sealed partial class RepeatedRemovals(
     private async Task CompleteRestore(LostPeriod lost, CancellationToken cancellation)
     {
         await RepeatAllDue(lost.Until, cancellation);
-        await grains.HouseWatch.CatchUp(cancellation);
+        await grains.VenueChangeRelay.RelayPendingChanges(cancellation);
         await mail.DropMailsCausedByRestore(lost.Until, cancellation);
         var tasks = Statement.Of(
             $"""
@@ -54,7 +54,7 @@ internal sealed partial class RepeatedRemovals(
             WHERE TRUE ON CONFLICT DO NOTHING
             """
         );
-        var resync = WebhookResyncNotice.QueueStatement(await grains.Installation.Epoch(cancellation), lost.Until);
+        var resync = WebhookResyncNotice.QueueStatement(await grains.Installation.GetEpoch(cancellation), lost.Until);
         await store.Write(
             [tasks, resync, InstallationTimes.ClearStatement(RestoreRecord.Unfinished)],
             lost.Until,
@@ -87,9 +87,9 @@ internal sealed partial class RepeatedRemovals(
 
     private async Task RepeatRemoval(LoggedRemoval removal, DateTimeOffset at, CancellationToken cancellation)
     {
-        var grain = grains.GetGrain<IErasesAgain>(GrainId.Parse(removal.Stream, CultureInfo.InvariantCulture));
+        var grain = grains.GetGrain<IReplaysErasures>(GrainId.Parse(removal.Stream, CultureInfo.InvariantCulture));
         var command = RestoreCommands.ForRemoval(removal.Stream, removal.SequenceNumber);
-        var isRepeated = await grain.RemoveAgain(command, removal.RemovalStep, cancellation);
+        var isRepeated = await grain.ReplayRemoval(command, removal.RemovalStep, cancellation);
         if (!(await store.ReadOutbox(removal.Stream, cancellation)).IsEmpty)
         {
             // An announcement has to follow before the first request, too.

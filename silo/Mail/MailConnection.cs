@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using MailKit.Security;
 using MimeKit;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 
 namespace NetworkBackend.Silo.Mail;
 

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 
 namespace NetworkBackend.Silo.Mail;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using MimeKit;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Silo.Mail;

@@ -1,8 +1,8 @@
 using System.Data.Common;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Silo.Storage.Databases;
 using Npgsql;
 

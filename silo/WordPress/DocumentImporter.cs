@@ -57,7 +57,7 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
                 ? await _stored
                     .GetOrAdd(id, _ => new(() => FindOrStore(id, document, owner, uploads, cancellation)))
                     .Value
-                : ((await grains.FileQueries.OfOwner(owner, [id], cancellation)).FirstOrDefault(), null);
+                : ((await grains.FileQueries.ListByOwner(owner, [id], cancellation)).FirstOrDefault(), null);
             if (file is null)
             {
                 skipped.AddSkippedUpload(document, text.Item, text.Title, why);
@@ -82,7 +82,7 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
         CancellationToken cancellation
     )
     {
-        if (await grains.FileQueries.OfOwner(owner, [id], cancellation) is [var knownFile])
+        if (await grains.FileQueries.ListByOwner(owner, [id], cancellation) is [var knownFile])
         {
             return (knownFile, null);
         }

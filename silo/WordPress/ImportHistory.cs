@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Intake;
+using NetworkBackend.Imports;
 using NetworkBackend.Members;
 using NetworkBackend.Pages;
 using NetworkBackend.Updates;

@@ -2,11 +2,12 @@ using System.Globalization;
 using System.Net;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Reading.Markup;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;
-using NetworkBackend.Sources.Cleaning;
-using NetworkBackend.Sources.Reading.Markup;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.WordPress;

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
 using NetworkBackend.Feeds;
-using NetworkBackend.Sources.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading;
 
 namespace NetworkBackend.Silo.WordPress;
 

@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Members;
-using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Silo.WordPress;
 

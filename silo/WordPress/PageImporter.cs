@@ -95,7 +95,7 @@ internal sealed class PageImporter(
 
             var outcome = await grains
                 .Page(id)
-                .Bring(
+                .Import(
                     site.CommandFor("page", text.Item) with
                     {
                         Expected = 0,
@@ -177,7 +177,7 @@ internal sealed class PageImporter(
                 Expected = page.Version,
             };
             skipped.SucceededOrRecordRefusal(
-                await grains.Page(id).Bring(command, page.Centre ?? site.OwningCentre, wantedTexts, cancellation),
+                await grains.Page(id).Import(command, page.Centre ?? site.OwningCentre, wantedTexts, cancellation),
                 text
             );
         }

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using NetworkBackend.Callers;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.WordPress;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Callers;
-using NetworkBackend.Intake;
+using NetworkBackend.Imports;
 using NetworkBackend.Members;
 using NetworkBackend.Updates;
 
@@ -48,7 +48,7 @@ internal sealed class PostImporter(
 
         var id = await ResolveUpdateId(text.Item, cancellation);
         var original = OriginalOf(text, id);
-        var keptUpdate = await grains.Intake(centre).ReconcileExport(original, cancellation);
+        var keptUpdate = await grains.NewsImport(centre).ReconcileExportedPost(original, cancellation);
         var updates = await history.FindCopiesOfPost(centre, id, cancellation);
         var update = updates.LastOrDefault();
         if (update is null && await history.WasRemovedAfterBackup(original, cancellation))
@@ -136,7 +136,7 @@ internal sealed class PostImporter(
             return null;
         }
 
-        await grains.Intake(centre).ReconcileExport(original, cancellation);
+        await grains.NewsImport(centre).ReconcileExportedPost(original, cancellation);
         Interlocked.Add(ref _added, text.Item.Upload is null ? 1 : 0);
         return PublicPathOf(id);
     }
@@ -195,7 +195,7 @@ internal sealed class PostImporter(
             Tags: [],
             Networks: []
         ).WithPictures(shown.Select(it => new UpdatePicture(site.PictureIdOf(it.Upload, centre), it.Caption)));
-        return grains.Update(update).CompareWithWordPressExport(content, HasPicturesOf(text), cancellation);
+        return grains.Update(update).HideIfCutInWordPressExport(content, HasPicturesOf(text), cancellation);
     }
 
     /// <summary>False if the export lacks the uploads of the post, as one of posts only can.</summary>

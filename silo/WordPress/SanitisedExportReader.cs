@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using NetworkBackend.Sources.Reading.Characters;
+using NetworkBackend.Formats.FeedParsing.Reading.Characters;
 
 namespace NetworkBackend.Silo.WordPress;
 

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml;
 using System.Xml.Linq;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Silo.WordPress;

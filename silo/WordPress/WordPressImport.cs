@@ -1,6 +1,6 @@
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Members;
 using NetworkBackend.Silo.Hosting;
-using NetworkBackend.Sources.Cleaning;
 
 namespace NetworkBackend.Silo.WordPress;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using NetworkBackend.Callers;
-using NetworkBackend.Intake;
+using NetworkBackend.Imports;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 

@@ -30,7 +30,7 @@ internal static class FileCosts
         _ = (
             await silo
                 .Grains.Centre(owner)
-                .Put(
+                .SaveProfile(
                     new(Caller.System, "bench-centre", ""),
                     new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null),
                     none

@@ -67,8 +67,8 @@ internal static class Long
             await Use(silo.Grains, warm, lengths[warm]);
 
             // Otherwise the first one would read from disk for both.
-            await silo.Grains.FeedQueries.Page(small, long.MaxValue, IFeedGrain.WindowSize + 1, none);
-            await silo.Grains.FeedQueries.Page(large, long.MaxValue, IFeedGrain.WindowSize + 1, none);
+            await silo.Grains.FeedQueries.ListEntries(small, long.MaxValue, IFeedGrain.WindowSize + 1, none);
+            await silo.Grains.FeedQueries.ListEntries(large, long.MaxValue, IFeedGrain.WindowSize + 1, none);
             await Wake(silo.Grains, i % 2 == 0 ? small : large);
             await Wake(silo.Grains, i % 2 == 0 ? large : small);
             for (var round = 0; round < rounds; round++)
@@ -219,8 +219,8 @@ internal static class Long
     private static async Task Use(IGrainFactory grains, FeedId feed, long length)
     {
         await Time("page one", feed, () => grains.Feed(feed).GetNewestEntries(none));
-        await Time("middle", feed, () => grains.FeedQueries.Page(feed, length / 2, Page + 1, none));
-        await Time("last", feed, () => grains.FeedQueries.Page(feed, Page + 1, Page + 1, none));
+        await Time("middle", feed, () => grains.FeedQueries.ListEntries(feed, length / 2, Page + 1, none));
+        await Time("last", feed, () => grains.FeedQueries.ListEntries(feed, Page + 1, Page + 1, none));
     }
 
     private static async Task Time(string what, FeedId feed, Func<Task> work)

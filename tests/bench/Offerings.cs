@@ -3,8 +3,8 @@ using System.Diagnostics;
 using System.Runtime;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Bench;
@@ -44,7 +44,7 @@ internal static class Offerings
         _ = (
             await silo
                 .Grains.Centre(new("kbt"))
-                .Put(
+                .SaveProfile(
                     new(Caller.System, "bench-centre", ""),
                     new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null),
                     none
@@ -117,7 +117,7 @@ internal static class Offerings
         {
             var begun = Stopwatch.GetTimestamp();
             if (
-                (await grains.AgendaQueries.Read(new(monday, monday.AddDays(6)) { Place = "Hamar" }, null, 100, none))
+                (await grains.AgendaQueries.ListOccurrences(new(monday, monday.AddDays(6)) { Place = "Hamar" }, null, 100, none))
                     .Items
                     .Length < Here
             )

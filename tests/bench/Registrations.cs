@@ -34,7 +34,7 @@ internal static class Registrations
         Done(
             await silo
                 .Grains.Centre(owner)
-                .Put(
+                .SaveProfile(
                     new(Caller.System, "bench-centre", ""),
                     new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null),
                     none
@@ -150,7 +150,7 @@ internal static class Registrations
         Caller by = new(new PersonId($"per-{person:d12}"), owner, Role.Reader, [], null);
         var began = Stopwatch.GetTimestamp();
         var view = Done(
-            await activity.Register(
+            await activity.RegisterParticipant(
                 new(by, $"register-{person}", ""),
                 new(AttendanceMode.Physical, 1, null, null, null),
                 none

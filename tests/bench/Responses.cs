@@ -41,7 +41,7 @@ internal static class Responses
                 }
                 else
                 {
-                    await Time("activation", book, () => Done(silo.Grains.Consultation(book.Id).Section(by, 1, none)));
+                    await Time("activation", book, () => Done(silo.Grains.Consultation(book.Id).GetSection(by, 1, none)));
                 }
             }
 
@@ -87,7 +87,7 @@ internal static class Responses
         await Alone("start of signing", kind, () =>
             Done(grain.RequestSignatures(Does(), new SigningRequest(Confirmed: []), none))
         );
-        var read = (await grain.Response(by, none))
+        var read = (await grain.GetResponse(by, none))
             .Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))
             .ToImmutableArray();
         await Alone($"a signature on all {sections} sections", kind, () =>
@@ -96,12 +96,12 @@ internal static class Responses
         foreach (var format in Enum.GetValues<ResponseFormat>())
         {
             await Alone($"export of {sections} × {byteCount / 1000} kB as {format}", kind, async () =>
-                Say($"{(await grain.Export(by, format, none)).Value!.Content.Length} bytes")
+                Say($"{(await grain.GetResponseFile(by, format, none)).Value!.Content.Length} bytes")
             );
         }
 
         await Alone("submission of it as Docx", kind, () =>
-            Done(grain.Submit(Does(), new(ResponseFormat.Docx, "regjeringen.no", null, null, null, null), none))
+            Done(grain.SubmitResponse(Does(), new(ResponseFormat.Docx, "regjeringen.no", null, null, null, null), none))
         );
     }
 
@@ -110,7 +110,7 @@ internal static class Responses
         Done(
             await grains
                 .Centre(lead)
-                .Put(
+                .SaveProfile(
                     new(Caller.System, "bench-centre", ""),
                     new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null),
                     none
@@ -156,13 +156,13 @@ internal static class Responses
     private static async Task Use(IGrainFactory grains, Book book)
     {
         var grain = grains.Consultation(book.Id);
-        var version = (await grain.Section(by, 1, none)).Value!.Section.Version;
+        var version = (await grain.GetSection(by, 1, none)).Value!.Section.Version;
         await Time("writing a short section", book, () =>
             Done(grain.WriteSection(Does(), 1, version, new("Del 1", $"Kort {version}.", null), none))
         );
-        await Time("reading it", book, () => Done(grain.Section(by, 1, none)));
+        await Time("reading it", book, () => Done(grain.GetSection(by, 1, none)));
         await Time("a comment", book, () => Done(grain.AddComment(Does(), new NewComment(1, null, "Merknad"), none)));
-        await Time("the last page of comments", book, () => Done(grain.Comments(by, 1, book.Comments - 10, 20, none)));
+        await Time("the last page of comments", book, () => Done(grain.ListComments(by, 1, book.Comments - 10, 20, none)));
         var id = 0;
         await Time("an amendment, proposed", book, async () =>
             id = Done(await grain.ProposeAmendment(Does(), 1, new(version + 1, 0, 4, "Lang"), none)).Amendment.Id

@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Globalization;
 using NetworkBackend.Callers;
+using NetworkBackend.Formats.WordForms;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
-using NetworkBackend.Shared.Search.Words;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 
@@ -75,7 +75,7 @@ internal static class Searches
         return 0;
 
         Task Search(string words) =>
-            silo.Grains.SearchQueries.Find(Caller.Public, new() { Words = words }, null, Page, none);
+            silo.Grains.SearchQueries.ListMatches(Caller.Public, new() { Words = words }, null, Page, none);
     }
 
     private static async Task Fill(IDatabase storage, int count, bool isSqlite)

@@ -77,7 +77,7 @@ internal static class SelectionCosts
         var selection = SelectedList.Read($"/feeds/all.rss?{query}").List!.Selection;
         var began = Stopwatch.GetTimestamp();
         FeedQuery firstPage = new(FeedId.All, selection, After: null, Page);
-        var page = await silo.Grains.SyndicationQueries.Read(firstPage, FeedExtras.None, CancellationToken.None);
+        var page = await silo.Grains.SyndicationQueries.GetPage(firstPage, FeedExtras.None, CancellationToken.None);
         return page.Entries.IsEmpty
             ? throw new InvalidOperationException($"nothing has {query}")
             : Stopwatch.GetElapsedTime(began).TotalMilliseconds;

@@ -36,7 +36,7 @@ internal static class Sources
                 (
                     await silo
                         .Grains.Centre(Centre(i))
-                        .Put(
+                        .SaveProfile(
                             new(Caller.System, $"bench:centre:{i}", ""),
                             new(CentreKind.Local, $"Senter {i}", null, null, null, null, [], [], null),
                             none

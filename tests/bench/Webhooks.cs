@@ -66,7 +66,7 @@ internal static class Webhooks
                 (
                     await silo
                         .Grains.Centre(new($"bench-{i}"))
-                        .Put(
+                        .SaveProfile(
                             new(Caller.System, $"bench:{round}:{i}", ""),
                             new(CentreKind.Local, $"{round} {i}", null, null, null, null, [], [], null),
                             none

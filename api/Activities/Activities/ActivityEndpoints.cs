@@ -65,7 +65,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var plan = await grains.Activity(id).PlanCopy(write.Command.By, write.Body.ToActivityAgain(), cancellation);
+        var plan = await grains.Activity(id).PreviewCopy(write.Command.By, write.Body.ToActivityAgain(), cancellation);
         return plan.Succeeded
             ? await CreateActivity(write, plan.Value, grains, cancellation)
             : plan.Refusal.ToProblem();
@@ -108,7 +108,7 @@ internal sealed class ActivityEndpoints : IEndpoints
             filter.Page.Fetch,
             http.RequestAborted
         );
-        var inDoubt = await grains.AgendaQueries.InDoubt(activities, http.RequestAborted);
+        var inDoubt = await grains.AgendaQueries.ListUncertainOccurrences(activities, http.RequestAborted);
         return filter.Page.ToListResponse(activities, ActivityListFilter.CursorKeyOf, it =>
             ActivityResponse.From(it).WithDayWarnings(inDoubt)
         );

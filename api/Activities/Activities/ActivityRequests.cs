@@ -4,7 +4,7 @@ using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 
@@ -371,7 +371,7 @@ internal sealed record AgainRequest
     /// <summary>The centre that proposes it. Omit it for your own.</summary>
     public OrganisationId? Owner { get; init; }
 
-    public ActivityAgain ToActivityAgain() =>
+    public ActivityCopyRequest ToActivityAgain() =>
         new(TimeInNorwayAttribute.ParseMoment(Starts), RequestTimes.ParseMoment(Ends), Owner);
 }
 
@@ -473,7 +473,7 @@ internal sealed record ShapeRequest
             : null;
     }
 
-    public ShapeChange ToChange() =>
+    public ScheduleChange ToChange() =>
         new(
             To.GetValueOrDefault(),
             Physical?.ToPlan(),

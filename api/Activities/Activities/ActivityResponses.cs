@@ -258,7 +258,7 @@ internal sealed partial record ActivityResponse(
         ActivityView view,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => From(view).WithDayWarnings(await grains.AgendaQueries.InDoubt([view], cancellation));
+    ) => From(view).WithDayWarnings(await grains.AgendaQueries.ListUncertainOccurrences([view], cancellation));
 
     /// <summary>Adds its own among these days, also to the ETag: a closed house does not change the revision.</summary>
     public ActivityResponse WithDayWarnings(ImmutableArray<Occurrence> inDoubt)
@@ -299,7 +299,7 @@ internal sealed record ShapeResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static ShapeResponse From(ShapeOutcome outcome, ActivityResponse activity) =>
+    public static ShapeResponse From(ScheduleChangeResult outcome, ActivityResponse activity) =>
         new(
             outcome.IsDryRun,
             activity,
@@ -330,7 +330,7 @@ internal sealed record ConsequenceResponse(
     bool HasToChoose
 )
 {
-    public static ConsequenceResponse From(ShapeConsequence consequence) =>
+    public static ConsequenceResponse From(ScheduleChangeConsequence consequence) =>
         new(
             consequence.Id,
             consequence.Was,

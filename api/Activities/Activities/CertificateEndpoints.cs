@@ -28,7 +28,7 @@ internal static class CertificateEndpoints
         {
             var outcome = await grains
                 .Activity(id)
-                .IssueCertificate(caller, new CertificateQuery(registration, Format), cancellation);
+                .GetCertificate(caller, new CertificateQuery(registration, Format), cancellation);
             return outcome.ToFileResult("certificate") with { IsSensitive = true };
         }
     }

@@ -16,7 +16,7 @@ internal static class RegistrationEndpoints
         group.MapPost("/{id}/registrations", Register).WithOperation(ActivityOperations.Register);
         group.MapMethods("/{id}/registrations", Endpoints.GetAndHeadMethods, List).WithOperation(ActivityOperations.ListRegistrations);
         group.MapPost("/{id}/registrations/list", RegisterEachRowInOrder).WithOperation(ActivityOperations.RegisterSeveral);
-        group.MapMethods("/{id}/registrations.csv", Endpoints.GetAndHeadMethods, DoorListCsv.Download)
+        group.MapMethods("/{id}/registrations.csv", Endpoints.GetAndHeadMethods, CheckInListCsv.Download)
             .WithOperation(ActivityOperations.GetDoorList).ProducesFile(CsvFile.MediaType);
         group.MapMethods("/{id}/registrations/organisations", Endpoints.GetAndHeadMethods, CountByOrganisation)
             .WithOperation(ActivityOperations.CountRegistrations);
@@ -76,7 +76,7 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     ) =>
         registration.Details is null
-            ? grains.Activity(id).Register(command, registration, cancellation)
+            ? grains.Activity(id).RegisterParticipant(command, registration, cancellation)
             : grains.Activity(id).RegisterByName(command, registration, cancellation);
 
     /// <summary>
@@ -196,7 +196,7 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Activity(id).CountParticipantsByOrganisation(caller, cancellation);
+        var outcome = await grains.Activity(id).ListParticipantCountsByOrganisation(caller, cancellation);
         return outcome.ToResult(allCounts => new OriginsResponse([.. allCounts.Select(OriginResponse.From)]));
     }
 
@@ -210,7 +210,7 @@ internal static class RegistrationEndpoints
     {
         var outcome = await grains
             .Activity(id)
-            .VisibleRegistrations(caller, filter.State, filter.After, filter.Page.Fetch, cancellation);
+            .ListVisibleRegistrations(caller, filter.State, filter.After, filter.Page.Fetch, cancellation);
         return outcome.Succeeded
             ? filter.Page.ToListResponse(outcome.Value, it => it.Id.Value, RegistrationResponse.From)
             : outcome.Refusal.ToProblem();
@@ -223,7 +223,7 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Activity(id).OwnRegistrations(caller, cancellation);
+        var outcome = await grains.Activity(id).ListOwnRegistrations(caller, cancellation);
         return outcome.ToResult(allRegistrations => new OwnRegistrationsResponse([
             .. allRegistrations.Select(RegistrationResponse.From),
         ]));
@@ -237,7 +237,7 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Activity(id).Registration(caller, registration, cancellation);
+        var outcome = await grains.Activity(id).GetRegistration(caller, registration, cancellation);
         return outcome.ToResult(RegistrationResponse.From);
     }
 
@@ -354,7 +354,7 @@ internal static class RegistrationEndpoints
             return GatewayProblems.CursorInvalid;
         }
 
-        var outcome = await grains.Activity(id).WaitlistJournal(caller, after, page.Fetch, cancellation);
+        var outcome = await grains.Activity(id).ListSeatAssignments(caller, after, page.Fetch, cancellation);
         if (!outcome.Succeeded)
         {
             return outcome.Refusal.ToProblem();

@@ -7,7 +7,7 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Persons;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Persons;
 using NetworkBackend.Web.SignUps;
 

@@ -91,7 +91,7 @@ internal sealed class AgendaEndpoints : IEndpoints
             return problem;
         }
 
-        var agenda = await grains.AgendaQueries.Read(
+        var agenda = await grains.AgendaQueries.ListOccurrences(
             agendaSelection,
             filter.Page.OccurrenceCursor,
             filter.Page.Limit,

@@ -26,7 +26,7 @@ internal sealed class ClosingEndpoints : IEndpoints
             return problem;
         }
 
-        var outcome = await grains.Closings(id).Close(write.Command, write.Body.ToClosing(), cancellation);
+        var outcome = await grains.Closings(id).CloseDays(write.Command, write.Body.ToClosing(), cancellation);
         return outcome.ToResult(ClosedDaysResponse.From);
     }
 
@@ -42,7 +42,7 @@ internal sealed class ClosingEndpoints : IEndpoints
             return problem;
         }
 
-        var outcome = await grains.Closings(id).Reopen(write.Command, write.Body.ToReopening(), cancellation);
+        var outcome = await grains.Closings(id).ReopenDays(write.Command, write.Body.ToReopening(), cancellation);
         return outcome.ToResult(ClosedDaysResponse.From);
     }
 }

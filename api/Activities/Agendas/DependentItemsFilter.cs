@@ -1,7 +1,7 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 
 namespace NetworkBackend.Api.Agendas;
 

@@ -61,7 +61,7 @@ internal sealed class EvaluationEndpoints : IEndpoints
 
         var command = write.Command with { Expected = null };
         var version = (int)Math.Min(basedOn, int.MaxValue);
-        var outcome = await grains.Evaluation(id).Plan(command, version, write.Body.ToPlan(), cancellation);
+        var outcome = await grains.Evaluation(id).SavePlan(command, version, write.Body.ToPlan(), cancellation);
         var answer = outcome.ToResult(EvaluationResponse.From);
         if (!write.IsCreateOnly)
         {
@@ -82,7 +82,7 @@ internal sealed class EvaluationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Evaluation(id).MakeCodes(write.Command, write.Body.Count, cancellation);
+        var outcome = await grains.Evaluation(id).CreateCodes(write.Command, write.Body.Count, cancellation);
         return outcome.ToResult(it => new CodesResponse(it)) with { Status = StatusCodes.Status201Created };
     }
 
@@ -95,7 +95,7 @@ internal sealed class EvaluationEndpoints : IEndpoints
     {
         var outcome = await grains
             .Evaluation(id)
-            .Answer(write.Command, write.Body.Code, [.. write.Body.Answers.Select(it => it.ToAnswer())], cancellation);
+            .SubmitAnswers(write.Command, write.Body.Code, [.. write.Body.Answers.Select(it => it.ToAnswer())], cancellation);
         return outcome.ToResult(EvaluationResponse.From);
     }
 
@@ -118,7 +118,7 @@ internal sealed class EvaluationEndpoints : IEndpoints
         var body = write.Body;
         var outcome = body.Words is { } words
             ? await evaluation.RedactWords(command, body.Text ?? "", words, body.Reason, cancellation)
-            : await evaluation.Redact(command, body.Text, body.Reason, cancellation);
+            : await evaluation.RedactAnswers(command, body.Text, body.Reason, cancellation);
         return outcome.ToResult(ResultsResponse.From);
     }
 
@@ -128,7 +128,7 @@ internal sealed class EvaluationEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        (await grains.Evaluation(id).Results(caller.PublicIfLackingActivityScope(), cancellation)).ToResult(
+        (await grains.Evaluation(id).GetResults(caller.PublicIfLackingActivityScope(), cancellation)).ToResult(
             ResultsResponse.From
         );
 
@@ -138,7 +138,7 @@ internal sealed class EvaluationEndpoints : IEndpoints
         CancellationToken cancellation
     ) =>
         filter.Page.ToListResponse(
-            await grains.EvaluationQueries.Compare(filter.Filter, filter.Before, filter.Page.Fetch, cancellation),
+            await grains.EvaluationQueries.ListResultsForQuestion(filter.Filter, filter.Before, filter.Page.Fetch, cancellation),
             ComparisonListFilter.CursorKeyOf,
             ComparedResponse.From
         );

@@ -1,7 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Caching;
-using NetworkBackend.Api.Calendars;
+using NetworkBackend.Api.CalendarFeeds;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Offerings;
@@ -37,7 +37,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var calendar = await grains.AgendaQueries.Calendar(id, cancellation);
+        var calendar = await grains.AgendaQueries.GetOfferingCalendar(id, cancellation);
         if (calendar.Succeeded)
         {
             return BuildCalendarFile(language, "avtale", [calendar.Value]);
@@ -57,7 +57,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     {
         var centre = await grains.Centre(id).Get(cancellation);
         return centre.Succeeded
-            ? BuildCalendarFile(language, "avtaler", await grains.AgendaQueries.Calendar(id, cancellation))
+            ? BuildCalendarFile(language, "avtaler", await grains.AgendaQueries.GetOfferingCalendar(id, cancellation))
             : centre.Refusal.ToProblem();
     }
 

@@ -64,7 +64,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             return problem;
         }
 
-        var offerings = await grains.OfferingQueries.Select(
+        var offerings = await grains.OfferingQueries.ListBySelection(
             caller.PublicIfLackingOfferingScope(),
             filter.Selection,
             withFigures: true,
@@ -96,7 +96,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             return problem;
         }
 
-        var agenda = await grains.AgendaQueries.Read(
+        var agenda = await grains.AgendaQueries.ListOccurrences(
             filter.Selection,
             filter.Page.OccurrenceCursor,
             filter.Page.Limit,
@@ -117,7 +117,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         if (body is { Audience: not Audience.Members, ShownIn: null, Networks: { IsEmpty: false } networks })
         {
             // By the reference, `networks` is the default of `shownIn` as far as the centre may use them.
-            var permitted = await grains.NetworkQueries.OpenTo(body.Owner, cancellation);
+            var permitted = await grains.NetworkQueries.ListOpenForNewItems(body.Owner, cancellation);
             body = body with { ShownIn = [.. networks.Intersect(permitted)] };
         }
 
@@ -125,7 +125,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             refuseDuplicate.IsOn
                 ? grains
                     .OfferingImport(body.Owner)
-                    .Add(write.Command, new(id, body.ToFacts()), body.Publish, cancellation)
+                    .AddOffering(write.Command, new(id, body.ToFacts()), body.Publish, cancellation)
                 : grains.Offering(id).Create(write.Command, body.Owner, body.ToFacts(), body.Publish, cancellation)
         );
         return created with { Location = $"/v1/offerings/{id}" };
@@ -178,8 +178,8 @@ internal sealed class OfferingEndpoints : IEndpoints
                 };
                 return ValidateDatesAndSave(complete, () =>
                     complete.Exceptions is null
-                        ? offering.ChangeSeries(conditional, complete.ToFacts(), cancellation)
-                        : offering.Change(conditional, complete.ToFacts(), cancellation)
+                        ? offering.EditSeries(conditional, complete.ToFacts(), cancellation)
+                        : offering.Edit(conditional, complete.ToFacts(), cancellation)
                 );
             }
         );
@@ -246,7 +246,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Offering(id).Check(write.Command, cancellation)).ToResult(OfferingResponse.Of);
+    ) => (await grains.Offering(id).ConfirmUpToDate(write.Command, cancellation)).ToResult(OfferingResponse.Of);
 
     private static async Task<ApiResult<HostAnswerResponse>> AnswerAsHost(
         OfferingId id,
@@ -287,13 +287,13 @@ internal sealed class OfferingEndpoints : IEndpoints
         var offering = grains.Offering(id);
         var outcome = (body.Came, body.ToWeeklyException(day), body.DespiteClosing) switch
         {
-            _ when body.Note is not null => offering.WriteNote(write.Command, new(day, body.Note), cancellation),
-            ({ } people, _, _) => offering.Count(write.Command, day, people, cancellation),
+            _ when body.Note is not null => offering.SetDateNote(write.Command, new(day, body.Note), cancellation),
+            ({ } people, _, _) => offering.RecordHeadCount(write.Command, day, people, cancellation),
             (_, { } exception, _) => offering.ChangeDate(write.Command, exception, cancellation),
-            (_, _, false) => offering.GoOn(write.Command, [day], goesOn: false, cancellation),
+            (_, _, false) => offering.ExemptFromClosing(write.Command, [day], goesOn: false, cancellation),
 
             // Nothing changes, but the caller's role and precondition are checked as for a count.
-            _ => offering.CountDays(write.Command, [], cancellation),
+            _ => offering.RecordHeadCounts(write.Command, [], cancellation),
         };
         return (await outcome).ToResult(OfferingResponse.Of);
     }
@@ -311,7 +311,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             return noSuchDay;
         }
 
-        var outcome = await grains.Offering(id).Count(write.Command, day, people: null, cancellation);
+        var outcome = await grains.Offering(id).RecordHeadCount(write.Command, day, people: null, cancellation);
         return outcome.ToResult(OfferingResponse.Of);
     }
 
@@ -332,7 +332,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Offering(id).Move(write.Command, to, cancellation)).ToResult(OfferingResponse.Of);
+    ) => (await grains.Offering(id).SetState(write.Command, to, cancellation)).ToResult(OfferingResponse.Of);
 
     /// <summary>Writes an offering. A problem with its times names the field.</summary>
     private static async Task<ApiResult<OfferingResponse>> ValidateDatesAndSave(

@@ -47,7 +47,7 @@ internal sealed class VisitEndpoints : IEndpoints
 
         var outcome = await grains
             .VisitCounts(id)
-            .Count(write.Command, [.. changes.Select(it => it.Change!)], cancellation);
+            .RecordCounts(write.Command, [.. changes.Select(it => it.Change!)], cancellation);
         return outcome.Refusal is { Elements: { } refused } refusal
             ? NameFields(refusal.ToProblem(), refused.Select(it => changes[it].Path), refusal.Detail)
             : outcome.ToResult(VisitYearResponse.Of);

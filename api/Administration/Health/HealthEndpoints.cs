@@ -72,14 +72,14 @@ internal static class HealthEndpoints
     private static Task<IResult> GetGatewayReadiness(
         IGrainFactory grains,
         Readiness readiness,
-        DoorCopyKeeper doors,
+        OpeningHoursCopyKeeper doors,
         OutageProbe probe,
         HttpContext http
     ) =>
         ProbeReadiness(
             readiness,
             http,
-            grains.Installation.Present,
+            grains.Installation.Ping,
             doors.CurrentOpeningHoursCopy is null ? null : probe
         );
 
@@ -90,14 +90,14 @@ internal static class HealthEndpoints
     private static Task<IResult> GetSiloReadiness(
         IGrainFactory grains,
         Readiness readiness,
-        DoorCopyKeeper doors,
+        OpeningHoursCopyKeeper doors,
         OutageProbe probe,
         HttpContext http
     ) =>
         ProbeReadiness(
             readiness,
             http,
-            grains.Installation.Epoch,
+            grains.Installation.GetEpoch,
             doors.CurrentOpeningHoursCopy is null || http.Request.Query[Allow] != Degraded ? null : probe
         );
 

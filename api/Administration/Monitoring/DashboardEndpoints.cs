@@ -52,7 +52,7 @@ internal static class DashboardEndpoints
         // The operators' page says what to do if a silo lacks the option.
         var status = await http
             .RequestServices.GetRequiredService<IGrainFactory>()
-            .StatusQueries.Read(http.Caller(), http.RequestAborted);
+            .StatusQueries.GetStatus(http.Caller(), http.RequestAborted);
         if (status is not { Succeeded: true, Value.HasDashboard: true })
         {
             RedirectSeeOther(http, DeskLinks.Operation);

@@ -21,7 +21,7 @@ internal sealed class StatusEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.StatusQueries.Read(caller, cancellation);
+        var outcome = await grains.StatusQueries.GetStatus(caller, cancellation);
         return outcome.Succeeded ? StatusResponse.From(outcome.Value, proxyFaults) : outcome.Refusal.ToProblem();
     }
 }

@@ -1,13 +1,13 @@
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.AspNetCore.Http.Metadata;
-using NetworkBackend.Api.Calendars;
+using NetworkBackend.Api.CalendarFeeds;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Selections;
-using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Layout;
@@ -59,7 +59,7 @@ internal sealed class ConsultationCalendar : IEndpoints
             return problem;
         }
 
-        var open = await grains.ConsultationQueries.Current(
+        var open = await grains.ConsultationQueries.ListCurrent(
             filter.Selection,
             after: null,
             int.MaxValue,

@@ -68,7 +68,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
     {
         if (filter is not { Url: null, Reference: null })
         {
-            var same = await grains.ConsultationQueries.Same(filter.Url, filter.Reference, cancellation);
+            var same = await grains.ConsultationQueries.ListDuplicates(filter.Url, filter.Reference, cancellation);
             return filter.Page.ToListResponse(
                 filter.FilterAndPage(same),
                 ConsultationListFilter.CursorKeyOf,
@@ -76,7 +76,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
             );
         }
 
-        var selected = await grains.ConsultationQueries.Select(
+        var selected = await grains.ConsultationQueries.ListBySelection(
             caller.PublicIfLackingResponseScope(),
             filter.State,
             filter.Selection,
@@ -106,7 +106,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
     {
         var command = write.Command with { Expected = null };
         var change = write.Body.ToChange();
-        var outcome = await grains.Consultation(id).Change(command, write.Command.Expected, change, cancellation);
+        var outcome = await grains.Consultation(id).Edit(command, write.Command.Expected, change, cancellation);
         return outcome.ToResult(ConsultationResponse.From);
     }
 
@@ -169,7 +169,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        (await grains.Consultation(id).Response(caller, cancellation)).ToResult(
+        (await grains.Consultation(id).GetResponse(caller, cancellation)).ToResult(
             JointResponseResponse.ConverterFor(caller)
         );
 
@@ -179,7 +179,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Consultation(id).Section(caller, number, cancellation)).ToResult(SectionResponse.From);
+    ) => (await grains.Consultation(id).GetSection(caller, number, cancellation)).ToResult(SectionResponse.From);
 
     /// <summary>The ETag of a section is its own version, independent of the rest of the response.</summary>
     private static async Task<ApiResult<SectionResponse>> WriteSection(
@@ -251,7 +251,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
             return GatewayProblems.CursorInvalid;
         }
 
-        var outcome = await grains.Consultation(id).SectionVersions(caller, number, after, page.Fetch, cancellation);
+        var outcome = await grains.Consultation(id).ListSectionVersions(caller, number, after, page.Fetch, cancellation);
         if (!outcome.Succeeded)
         {
             return outcome.Refusal.ToProblem();
@@ -272,7 +272,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        (await grains.Consultation(id).SectionAtVersion(caller, number, version, cancellation)).ToResult(
+        (await grains.Consultation(id).GetSectionAtVersion(caller, number, version, cancellation)).ToResult(
             SectionResponse.From
         );
 
@@ -333,7 +333,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).Redact(write.Command, write.Body.ToRedaction(), cancellation);
+        var outcome = await grains.Consultation(id).RedactResponse(write.Command, write.Body.ToRedaction(), cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 }

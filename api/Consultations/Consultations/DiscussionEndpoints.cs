@@ -84,7 +84,7 @@ internal static class DiscussionEndpoints
     {
         var outcome = await grains
             .Consultation(id)
-            .SectionDifference(caller, number, filter.From, filter.To, cancellation);
+            .GetSectionDifference(caller, number, filter.From, filter.To, cancellation);
         return outcome.ToResult(it => new DifferenceResponse(it.From, it.To, [.. it.Runs.Select(RunResponse.From)]));
     }
 
@@ -96,7 +96,7 @@ internal static class DiscussionEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).DifferenceSinceVerdict(caller, centre, cancellation);
+        var outcome = await grains.Consultation(id).ListDifferencesSinceVerdict(caller, centre, cancellation);
         return outcome.ToResult(sections => new SinceVerdictResponse([
             .. sections.Select(SectionDifferenceResponse.From),
         ]));
@@ -130,7 +130,7 @@ internal static class DiscussionEndpoints
 
     private static ApiResult<AmendmentShownResponse> ToCreatedResult(
         ConsultationId id,
-        Outcome<AmendmentShown> proposed
+        Outcome<AmendmentWithDiff> proposed
     )
     {
         var answer = proposed.ToResult(AmendmentShownResponse.From);
@@ -158,7 +158,7 @@ internal static class DiscussionEndpoints
 
         var outcome = await grains
             .Consultation(id)
-            .Amendments(caller, filter.State, after, filter.Page.Fetch, cancellation);
+            .ListAmendments(caller, filter.State, after, filter.Page.Fetch, cancellation);
         return outcome.Succeeded
             ? filter.Page.ToListResponse(
                 outcome.Value,
@@ -174,7 +174,7 @@ internal static class DiscussionEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Consultation(id).Amendment(caller, number, cancellation)).ToResult(AmendmentShownResponse.From);
+    ) => (await grains.Consultation(id).GetAmendment(caller, number, cancellation)).ToResult(AmendmentShownResponse.From);
 
     private static async Task<ApiResult<AmendmentShownResponse>> AcceptAmendment(
         ConsultationId id,
@@ -249,7 +249,7 @@ internal static class DiscussionEndpoints
             return GatewayProblems.CursorInvalid;
         }
 
-        var outcome = await grains.Consultation(id).Comments(caller, number, after, page.Fetch, cancellation);
+        var outcome = await grains.Consultation(id).ListComments(caller, number, after, page.Fetch, cancellation);
         return outcome.Succeeded
             ? page.ToListResponse(
                 outcome.Value,

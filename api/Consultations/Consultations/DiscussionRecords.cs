@@ -211,7 +211,7 @@ internal sealed record AmendmentShownResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Result { get; private init; }
 
-    public static AmendmentShownResponse From(AmendmentShown amendment) =>
+    public static AmendmentShownResponse From(AmendmentWithDiff amendment) =>
         new(
             AmendmentResponse.Of(amendment.Amendment),
             [.. amendment.Runs.Select(RunResponse.From)],

@@ -69,7 +69,7 @@ internal sealed class NoticeEndpoints : IEndpoints
             return GatewayProblems.CursorInvalid;
         }
 
-        var outcome = await grains.CentreQueries.Notices(caller, id, after, page.Fetch, cancellation);
+        var outcome = await grains.CentreQueries.ListNotices(caller, id, after, page.Fetch, cancellation);
         return outcome.Succeeded
             ? page.ToListResponse(outcome.Value, CursorKeyOf, NoticeResponse.From)
             : outcome.Refusal.ToProblem();

@@ -2,7 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Api.Proceedings;
+using NetworkBackend.Api.Minutes;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;

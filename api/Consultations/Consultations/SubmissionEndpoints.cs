@@ -80,7 +80,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).Submit(write.Command, write.Body.ToSubmission(), cancellation);
+        var outcome = await grains.Consultation(id).SubmitResponse(write.Command, write.Body.ToSubmission(), cancellation);
         var result = await ToResultWithText(outcome, grains, cancellation);
         return result with { Status = StatusCodes.Status201Created, Location = $"/v1/consultations/{id}/submission" };
     }
@@ -92,7 +92,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).Submission(caller, cancellation);
+        var outcome = await grains.Consultation(id).GetSubmission(caller, cancellation);
         return await ToResultWithText(outcome, grains, cancellation);
     }
 
@@ -101,7 +101,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Consultation(id).SubmittedFile(caller, cancellation)).ToFileOrProblemResult(id);
+    ) => (await grains.Consultation(id).GetSubmittedFile(caller, cancellation)).ToFileOrProblemResult(id);
 
     private static async Task<ApiResult<SubmissionResponse>> ChangeSubmission(
         ConsultationId id,
@@ -143,7 +143,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var found = await grains.ConsultationQueries.OfFile(sha256, cancellation);
+        var found = await grains.ConsultationQueries.GetIdBySubmittedFile(sha256, cancellation);
         return found.Succeeded
             ? await GetSubmission(found.Value, caller, grains, cancellation)
             : found.Refusal.ToProblem();
@@ -157,7 +157,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
     )
     {
         var text = outcome.Succeeded
-            ? await grains.Consultation(outcome.Value.Consultation).SubmittedText(cancellation)
+            ? await grains.Consultation(outcome.Value.Consultation).GetSubmittedText(cancellation)
             : null;
         return outcome.ToResult(it => SubmissionResponse.From(it) with { Text = text?.Value }, variant);
     }
@@ -171,7 +171,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
             CancellationToken cancellation
         ) =>
             (
-                await grains.Consultation(id).Export(caller.PublicIfLackingResponseScope(), Format, cancellation)
+                await grains.Consultation(id).GetResponseFile(caller.PublicIfLackingResponseScope(), Format, cancellation)
             ).ToFileOrProblemResult(id);
     }
 }

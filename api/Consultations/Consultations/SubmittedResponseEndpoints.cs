@@ -50,7 +50,7 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page)
         CancellationToken cancellation
     ) =>
         Page.ToListResponse(
-            await grains.ConsultationQueries.Submitted(Selection, Before, Page.Fetch, cancellation),
+            await grains.ConsultationQueries.ListSubmittedResponses(Selection, Before, Page.Fetch, cancellation),
             it => TimeCursorKey.Format(it.Submitted, it.Consultation.Value),
             view
         );

@@ -101,7 +101,7 @@ internal sealed class WebhookEndpoints : IEndpoints
             return problem;
         }
 
-        var outcome = await grains.Webhook(webhook).Change(write.Command, write.Body.ToChange(), http.RequestAborted);
+        var outcome = await grains.Webhook(webhook).Edit(write.Command, write.Body.ToChange(), http.RequestAborted);
         return outcome.ToResult(WebhookResponse.From);
     }
 
@@ -121,7 +121,7 @@ internal sealed class WebhookEndpoints : IEndpoints
         ToResultUnlessSecretGone(
             await grains
                 .Webhook(webhook)
-                .Rotate(
+                .RotateSecret(
                     write.Command,
                     TimeSpan.FromHours(write.Body.OverlapHours ?? Keys.KeyRotation.UsualHours),
                     cancellation
@@ -141,7 +141,7 @@ internal sealed class WebhookEndpoints : IEndpoints
     )
     {
         http.Features.Get<RequestSlot>()?.Release();
-        return (await grains.Webhook(webhook).Test(write.Command.By, cancellation)).ToResult(DeliveryResponse.From);
+        return (await grains.Webhook(webhook).SendTestEvent(write.Command.By, cancellation)).ToResult(DeliveryResponse.From);
     }
 
     private static async Task<ApiResult<ListResponse<DeliveryResponse>>> ListDeliveries(
@@ -154,7 +154,7 @@ internal sealed class WebhookEndpoints : IEndpoints
     {
         var outcome = await grains
             .Webhook(webhook)
-            .Deliveries(caller, filter.State, filter.After, filter.Page.Fetch, cancellation);
+            .ListDeliveries(caller, filter.State, filter.After, filter.Page.Fetch, cancellation);
         return outcome.Succeeded
             ? filter.Page.ToListResponse(outcome.Value, DeliveryListFilter.CursorKeyOf, DeliveryResponse.From)
             : outcome.Refusal.ToProblem();
@@ -168,7 +168,7 @@ internal sealed class WebhookEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Webhook(webhook).Replay(write.Command.By, delivery, cancellation);
+        var outcome = await grains.Webhook(webhook).ReplayDelivery(write.Command.By, delivery, cancellation);
         return outcome.ToResult(DeliveryResponse.From);
     }
 
@@ -179,7 +179,7 @@ internal sealed class WebhookEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Webhook(webhook).ReplaySince(write.Command.By, write.Body.Since, cancellation);
+        var outcome = await grains.Webhook(webhook).ReplayChangesSince(write.Command.By, write.Body.Since, cancellation);
         return outcome.ToResult(WebhookResponse.From);
     }
 
@@ -199,7 +199,7 @@ internal sealed class WebhookEndpoints : IEndpoints
         }
 
         var invalid = Explanations.ProblemForCode("webhook.selection_invalid");
-        if (list.Feed is { } feed && !await grains.FeedQueries.MayRead(Caller.Public, feed, http.RequestAborted))
+        if (list.Feed is { } feed && !await grains.FeedQueries.CanRead(Caller.Public, feed, http.RequestAborted))
         {
             return invalid with { Detail = $"There is no feed `{feed}`. `/feeds.opml` lists all." };
         }

@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 
 namespace NetworkBackend.Api.Http.Bodies;
 

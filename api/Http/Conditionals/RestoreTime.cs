@@ -34,7 +34,7 @@ internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILoc
 
         try
         {
-            _known = new(await grains.Installation.RestoredAt(cancellation), clock.GetTimestamp());
+            _known = new(await grains.Installation.GetLastRestoreTime(cancellation), clock.GetTimestamp());
         }
         catch (Exception error) when (error is OrleansException or TimeoutException)
         {

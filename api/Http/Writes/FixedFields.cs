@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Text.Json;
-using NetworkBackend.Calendars;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Api.Http.Writes;
 

@@ -102,7 +102,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
         {
             var number = (int)(from / FileParts.Size);
             var skipped = (int)(from % FileParts.Size);
-            var part = await grains.FileQueries.Part(_file.Id, number, http.RequestAborted);
+            var part = await grains.FileQueries.GetPart(_file.Id, number, http.RequestAborted);
             if (part.Length <= skipped)
             {
                 http.Abort(); // erased meanwhile

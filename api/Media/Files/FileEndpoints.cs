@@ -46,7 +46,7 @@ internal sealed class FileEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.File(id).See(PublicIfLackingFileScope(caller), cancellation)).ToResult(StoredFileResponse.From);
+    ) => (await grains.File(id).GetForCaller(PublicIfLackingFileScope(caller), cancellation)).ToResult(StoredFileResponse.From);
 
     private static async Task<ApiResult<NoContent>> Delete(
         FileId id,
@@ -69,7 +69,7 @@ internal sealed class FileEndpoints : IEndpoints
     )
     {
         if (
-            await grains.FileQueries.Serve(
+            await grains.FileQueries.GetServedFile(
                 PublicIfLackingFileScope(http.Caller()),
                 id,
                 wanted.Number,

@@ -30,7 +30,7 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
         new(
             ExternalId is null
                 ? CommandIds.DeriveResourceId("fil", Command!.Id)
-                : await grains.ExternalIds.Derive("fil", Draft!.Owner, ExternalId, cancellation)
+                : await grains.ExternalIds.GetDerivedId("fil", Draft!.Owner, ExternalId, cancellation)
         );
 
     public static async ValueTask<FileUpload?> BindAsync(HttpContext http)

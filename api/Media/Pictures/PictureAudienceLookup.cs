@@ -47,7 +47,7 @@ internal sealed class PictureAudienceLookup(IGrainFactory grains)
             _next = null;
         }
 
-        var audiences = await grains.PictureQueries.Audiences(pictures, CancellationToken.None);
+        var audiences = await grains.PictureQueries.ListAudiences(pictures, CancellationToken.None);
         return pictures.Zip(audiences).ToImmutableDictionary(it => it.First, it => it.Second);
     }
 }

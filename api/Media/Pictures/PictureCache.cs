@@ -32,7 +32,7 @@ internal sealed class PictureCache(IGrainFactory grains) : IDisposable, ISinglet
             return knownRepresentation;
         }
 
-        if (await grains.PictureQueries.File(id, width, cancellation) is not { } file)
+        if (await grains.PictureQueries.GetFile(id, width, cancellation) is not { } file)
         {
             return null;
         }

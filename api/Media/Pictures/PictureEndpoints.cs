@@ -75,7 +75,7 @@ internal sealed class PictureEndpoints : IEndpoints
     )
     {
         var files = upload.Files;
-        if (await grains.PictureQueries.FindErasedCopy(Photo.Of(upload.Owner, files), cancellation) is not { } id)
+        if (await grains.PictureQueries.GetErasedCopy(Photo.Of(upload.Owner, files), cancellation) is not { } id)
         {
             return null;
         }
@@ -90,7 +90,7 @@ internal sealed class PictureEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        (await grains.Picture(id).See(PublicIfLackingPictureScope(caller), cancellation)).ToResult(
+        (await grains.Picture(id).GetForCaller(PublicIfLackingPictureScope(caller), cancellation)).ToResult(
             PictureResponse.From
         );
 
@@ -101,14 +101,14 @@ internal sealed class PictureEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var current = await grains.Picture(id).See(write.Command.By, cancellation);
+        var current = await grains.Picture(id).GetForCaller(write.Command.By, cancellation);
         if (!current.Succeeded)
         {
             return current.Refusal.ToProblem();
         }
 
         var caption = write.Body.ApplyToCaption(current.Value.Picture.Caption);
-        var outcome = await grains.Picture(id).Describe(write.Command, caption, cancellation);
+        var outcome = await grains.Picture(id).SetCaption(write.Command, caption, cancellation);
         return outcome.ToResult(PictureResponse.From);
     }
 
@@ -150,7 +150,7 @@ internal sealed class PictureEndpoints : IEndpoints
         var caller = http.Caller();
         if (pass.Text is not null && !http.HasValidCredential())
         {
-            caller = await grains.PicturePasses.Resolve(id, pass.Text, http.RequestAborted);
+            caller = await grains.PicturePasses.GetPassHolder(id, pass.Text, http.RequestAborted);
         }
 
         if (caller.Role == Role.None)
@@ -158,7 +158,7 @@ internal sealed class PictureEndpoints : IEndpoints
             return false;
         }
 
-        var seen = await grains.Picture(id).See(PublicIfLackingPictureScope(caller), http.RequestAborted);
+        var seen = await grains.Picture(id).GetForCaller(PublicIfLackingPictureScope(caller), http.RequestAborted);
         return seen.Succeeded;
     }
 

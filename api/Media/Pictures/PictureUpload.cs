@@ -104,7 +104,7 @@ internal sealed record PictureUpload(
         PictureId id = new(
             externalId is null
                 ? CommandIds.DeriveResourceId("pic", command.Id)
-                : await grains.ExternalIds.Derive("pic", owner!.Value, externalId, http.RequestAborted)
+                : await grains.ExternalIds.GetDerivedId("pic", owner!.Value, externalId, http.RequestAborted)
         );
 
         // A mirror sends all its pictures every night, and encoding them would be most of the work.

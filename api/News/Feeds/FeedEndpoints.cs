@@ -75,7 +75,7 @@ internal sealed class FeedPageReader(SelectionContexts contexts, IGrainFactory g
     /// <summary>The page or a problem; null if the feed does not exist or the caller may not read it.</summary>
     public async Task<IResult?> Read(FeedId feed, FeedFilter filter, HttpContext http)
     {
-        if (!await grains.FeedQueries.MayRead(http.Caller(), feed, http.RequestAborted))
+        if (!await grains.FeedQueries.CanRead(http.Caller(), feed, http.RequestAborted))
         {
             return null;
         }
@@ -90,7 +90,7 @@ internal sealed class FeedPageReader(SelectionContexts contexts, IGrainFactory g
             return problem;
         }
 
-        var page = await grains.FeedQueries.Read(filter.ToQuery(feed), http.RequestAborted);
+        var page = await grains.FeedQueries.GetPage(filter.ToQuery(feed), http.RequestAborted);
         ApiResult<FeedPageResponse> result = FeedPageResponse.Of(feed, page, filter);
         return result.PrepareIfCacheable()! with { Feed = feed.Value, Expires = DateTimeOffset.MaxValue };
     }

@@ -1,7 +1,7 @@
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Feeds;
 using NetworkBackend.Networks;
 using NetworkBackend.Updates;
@@ -106,7 +106,7 @@ internal sealed class FeedPinner(IGrainFactory grains) : ISingleton
             return FeedEndpoints.NotFound;
         }
 
-        var outcome = await grains.Feed(feed).Pin(write.Command, update, write.Body.ParsePinEndTime(), cancellation);
+        var outcome = await grains.Feed(feed).PinEntry(write.Command, update, write.Body.ParsePinEndTime(), cancellation);
         return outcome.ToResult(PinResponse.From);
     }
 
@@ -122,6 +122,6 @@ internal sealed class FeedPinner(IGrainFactory grains) : ISingleton
             return FeedEndpoints.NotFound;
         }
 
-        return (await grains.Feed(feed).Unpin(write.Command, update, cancellation)).ToResult(_ => NoContent.Instance);
+        return (await grains.Feed(feed).UnpinEntry(write.Command, update, cancellation)).ToResult(_ => NoContent.Instance);
     }
 }

@@ -82,5 +82,5 @@ internal sealed class WallEndpoints : IEndpoints
         WallFilter filter,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => WallResponse.Of(await grains.FeedQueries.Wall(cancellation), filter.Language);
+    ) => WallResponse.Of(await grains.FeedQueries.GetFrontPage(cancellation), filter.Language);
 }

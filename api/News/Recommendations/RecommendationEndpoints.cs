@@ -47,7 +47,7 @@ internal sealed class RecommendationEndpoints : IEndpoints
 
         var outcome = await grains
             .Recommendations(id)
-            .Write(write.Command, [.. write.Body.Items.Select(it => it.ToRecommendation())], cancellation);
+            .ReplaceRecommendations(write.Command, [.. write.Body.Items.Select(it => it.ToRecommendation())], cancellation);
         var answer = outcome.ToResult(RecommendationsResponse.From);
         if (!write.IsCreateOnly)
         {
@@ -71,7 +71,7 @@ internal sealed class RecommendationEndpoints : IEndpoints
     {
         var outcome = await grains
             .Recommendations(id)
-            .Answer(write.Command, number, write.Body.ToAnswer(), write.Body.EraseEarlier, cancellation);
+            .RecordAnswer(write.Command, number, write.Body.ToAnswer(), write.Body.EraseEarlier, cancellation);
         return outcome.ToResult(RecommendationsResponse.From);
     }
 
@@ -86,7 +86,7 @@ internal sealed class RecommendationEndpoints : IEndpoints
         var again = DayAttribute.ParseOrNull(write.Body.Again);
         var outcome = await grains
             .Recommendations(id)
-            .See(write.Command, number, write.Body.Text, again, write.Body.EraseEarlier, cancellation);
+            .RecordFollowUp(write.Command, number, write.Body.Text, again, write.Body.EraseEarlier, cancellation);
         return outcome.ToResult(RecommendationsResponse.From);
     }
 }

@@ -1,5 +1,5 @@
 using NetworkBackend.Api.Http.Documents;
-using NetworkBackend.Api.Intake;
+using NetworkBackend.Api.Imports;
 
 namespace NetworkBackend.Api.Sources;
 
@@ -183,7 +183,7 @@ internal static class SourceApiRules
 
     public static ApiRule DetectingAndMergingDuplicates =>
         new(
-            [IntakeOperations.ListMergeProposals],
+            [NewsImportOperations.ListMergeProposals],
             """
             Lists the pairs of updates that may be duplicates, for an editor to decide. To merge an imported update
             permanently, send `POST /v1/updates/{id}/merge` with `If-Match` and `{ into }`, the id of the update to

@@ -66,7 +66,7 @@ internal sealed class SourceEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Source(source).Change(write.Command, write.Body.ToChange(), cancellation);
+        var outcome = await grains.Source(source).Edit(write.Command, write.Body.ToChange(), cancellation);
         return outcome.ToResult(NewsSourceResponse.From);
     }
 
@@ -98,5 +98,5 @@ internal sealed class SourceEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Source(source).Health(caller, cancellation)).ToResult(SourceHealthResponse.From);
+    ) => (await grains.Source(source).GetHealth(caller, cancellation)).ToResult(SourceHealthResponse.From);
 }

@@ -96,7 +96,7 @@ internal sealed class EventStream(
 
     private async Task SendEventsUntilDisconnected(HttpContext http, StreamTail tail, CancellationToken stopping)
     {
-        var epoch = await grains.Installation.Epoch(stopping);
+        var epoch = await grains.Installation.GetEpoch(stopping);
         var head = await tail.GetLastReadSequence(stopping);
 
         // The position is from before a restored backup, or beyond the end. The client has to resync.

@@ -75,7 +75,7 @@ internal sealed class StreamEndpoints : IEndpoints
         var services = http.RequestServices;
         var grains = services.GetRequiredService<IGrainFactory>();
         var caller = http.Caller();
-        if (!FeedId.TryFrom(name, out var feed) || !await grains.FeedQueries.MayRead(caller, feed, http.RequestAborted))
+        if (!FeedId.TryFrom(name, out var feed) || !await grains.FeedQueries.CanRead(caller, feed, http.RequestAborted))
         {
             return FeedEndpoints.NotFound;
         }
@@ -99,7 +99,7 @@ internal sealed class StreamEndpoints : IEndpoints
     {
         var credentials = http.RequestServices.GetRequiredService<Credentials>();
         var (caller, _) = await credentials.Authenticate(http.Request.Headers, http.RequestAborted);
-        return caller is not null && await grains.FeedQueries.MayRead(caller, feed, http.RequestAborted);
+        return caller is not null && await grains.FeedQueries.CanRead(caller, feed, http.RequestAborted);
     }
 }
 

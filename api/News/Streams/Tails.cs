@@ -47,14 +47,14 @@ internal sealed class Tails(IGrainFactory grains, ILogger<StreamTail> log) : ISi
         private static readonly TimeSpan pollInterval = TimeSpan.FromMilliseconds(250);
 
         public override Task<long> GetLastStoredSequence(CancellationToken cancellation) =>
-            grains.ChangeQueries.Last(cancellation);
+            grains.ChangeQueries.GetLastPosition(cancellation);
 
         public override async Task<ImmutableArray<Frame>> ReadStoredEvents(
             long after,
             CancellationToken cancellation
         ) =>
             [
-                .. (await grains.ChangeQueries.After(after, [], Batch, cancellation)).Select(it =>
+                .. (await grains.ChangeQueries.ListPublicAfter(after, [], Batch, cancellation)).Select(it =>
                     Frame.From(it.Seq, it.Type, ChangeResponse.From(it))
                 ),
             ];
@@ -77,13 +77,13 @@ internal sealed class Tails(IGrainFactory grains, ILogger<StreamTail> log) : ISi
 
         public override async Task<ImmutableArray<Frame>> ReadStoredEvents(long after, CancellationToken cancellation)
         {
-            var changes = await grains.FeedQueries.Changed(feed, after, Batch, cancellation);
+            var changes = await grains.FeedQueries.ListChanges(feed, after, Batch, cancellation);
             return [.. changes.Select(it => it.IsAway ? RemovalFrame(it.Entry) : EntryFrame(it.Entry))];
         }
 
         protected override async Task WaitForPossibleNewEvents(CancellationToken cancellation)
         {
-            var window = await grains.Feed(feed).WaitForChange(_version, cancellation).WaitAsync(cancellation);
+            var window = await grains.Feed(feed).GetNewestEntriesWhenChanged(_version, cancellation).WaitAsync(cancellation);
             _version = window?.Version ?? _version;
         }
 

@@ -51,7 +51,7 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         }
 
         var update = await DeriveUpdateId(owner, externalId, grains, cancellation);
-        var outcome = await grains.Intake(owner).Mirror(write.Command, update, post, cancellation);
+        var outcome = await grains.NewsImport(owner).MirrorPost(write.Command, update, post, cancellation);
         var result = outcome.ToResult(it => ResponseOf(it, externalId), UpdateResponse.Full);
         if (outcome.Value is { Result: MirrorResult.Created } created)
         {
@@ -73,7 +73,7 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     )
     {
         var update = await DeriveUpdateId(owner, externalId, grains, cancellation);
-        var outcome = await grains.Intake(owner).GetExternal(caller, update, cancellation);
+        var outcome = await grains.NewsImport(owner).GetMirroredPost(caller, update, cancellation);
         return outcome.ToResult(it => ResponseOf(it, externalId));
     }
 
@@ -86,7 +86,7 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     )
     {
         var update = await DeriveUpdateId(owner, externalId, grains, cancellation);
-        var outcome = await grains.Intake(owner).WithdrawAtSource(write.Command, update, cancellation);
+        var outcome = await grains.NewsImport(owner).WithdrawMirroredPost(write.Command, update, cancellation);
         return outcome.ToResult(_ => NoContent.Instance);
     }
 
@@ -117,7 +117,7 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         string externalId,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => new(await grains.ExternalIds.Derive("upd", owner, externalId, cancellation));
+    ) => new(await grains.ExternalIds.GetDerivedId("upd", owner, externalId, cancellation));
 
     private static UpdateResponse ResponseOf(ExternalUpdate external, string externalId) =>
         UpdateResponse.From(external.Update) with

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using NetworkBackend.Calendars;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Api.Updates;
 

@@ -207,7 +207,7 @@ internal sealed class UpdateEndpoints : IEndpoints
             return GatewayProblems.CursorInvalid;
         }
 
-        var outcome = await grains.Update(id).Revisions(caller, after, page.Fetch, cancellation);
+        var outcome = await grains.Update(id).ListRevisions(caller, after, page.Fetch, cancellation);
         if (!outcome.Succeeded)
         {
             return outcome.Refusal.ToProblem();
@@ -226,7 +226,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Update(id).Revision(caller, number, cancellation)).ToResult(RevisionResponse.From);
+    ) => (await grains.Update(id).GetRevision(caller, number, cancellation)).ToResult(RevisionResponse.From);
 
     private static async Task<ApiResult<UpdateResponse>> Publish(
         UpdateId id,
@@ -275,7 +275,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         Write<SimilarUpdatesRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => ToUpdateResult(await grains.Update(id).ReviewSimilar(write.Command, write.Body.ToReview(), cancellation));
+    ) => ToUpdateResult(await grains.Update(id).ReviewSimilarUpdates(write.Command, write.Body.ToReview(), cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> AnswerInvitation(
         UpdateId id,
@@ -296,7 +296,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => ToUpdateResult(await grains.Update(id).TakeBackInvitation(write.Command, centre, cancellation));
+    ) => ToUpdateResult(await grains.Update(id).RevokeInvitation(write.Command, centre, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> ReinviteCoPublisher(
         UpdateId id,

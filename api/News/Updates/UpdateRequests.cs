@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Api.Proceedings;
-using NetworkBackend.Calendars;
+using NetworkBackend.Api.Minutes;
+using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
 using NetworkBackend.Networks;

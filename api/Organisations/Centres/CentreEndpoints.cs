@@ -5,7 +5,7 @@ using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Centres;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Selections;
 
@@ -47,7 +47,7 @@ internal sealed class CentreEndpoints : IEndpoints
         var region = filter.Region is { } typed
             ? (await contexts.LoadSiteContext(Selection.All, http)).FindRegionByName(typed) ?? typed
             : null;
-        var hours = await grains.DoorQueries.Summaries(null, clock.GetUtcNow(), cancellation);
+        var hours = await grains.OpeningHoursQueries.ListSummaries(null, clock.GetUtcNow(), cancellation);
         return filter.Page.ToListResponse(
             await grains.CentreQueries.List(
                 filter.Kind,
@@ -73,7 +73,7 @@ internal sealed class CentreEndpoints : IEndpoints
         ImmutableArray<HoursLine> hours = centre.Value
             is { Profile.Contact.OpeningHours: null }
                 or { Profile.Contact: null }
-            ? await grains.DoorQueries.Summaries(id, clock.GetUtcNow(), cancellation)
+            ? await grains.OpeningHoursQueries.ListSummaries(id, clock.GetUtcNow(), cancellation)
             : [];
         return centre.ToResult(it => CentreResponse.From(it).WithComputedHoursIfUnwritten(hours));
     }
@@ -86,11 +86,11 @@ internal sealed class CentreEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var hours = await grains.DoorQueries.Summaries(id, clock.GetUtcNow(), cancellation);
+        var hours = await grains.OpeningHoursQueries.ListSummaries(id, clock.GetUtcNow(), cancellation);
         return await write.CreateOrReplace(
             $"/v1/centres/{id}",
             () => grains.Centre(id).Get(cancellation),
-            () => grains.Centre(id).Put(write.Command, write.Body.ToProfile(), cancellation),
+            () => grains.Centre(id).SaveProfile(write.Command, write.Body.ToProfile(), cancellation),
             it => CentreResponse.From(it).WithComputedHoursIfUnwritten(hours)
         );
     }
@@ -103,7 +103,7 @@ internal sealed class CentreEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var hours = await grains.DoorQueries.Summaries(id, clock.GetUtcNow(), cancellation);
+        var hours = await grains.OpeningHoursQueries.ListSummaries(id, clock.GetUtcNow(), cancellation);
         return await MergePatches.ApplyAsPut(
             write.Command,
             () => grains.Centre(id).Get(cancellation),
@@ -112,7 +112,7 @@ internal sealed class CentreEndpoints : IEndpoints
             {
                 var outcome = await grains
                     .Centre(id)
-                    .Put(command, write.Body.ApplyAndConvertToProfile(current), cancellation);
+                    .SaveProfile(command, write.Body.ApplyAndConvertToProfile(current), cancellation);
                 return outcome.ToResult(it => CentreResponse.From(it).WithComputedHoursIfUnwritten(hours));
             }
         );

@@ -7,7 +7,7 @@ using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Api.Centres;

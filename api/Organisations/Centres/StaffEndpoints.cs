@@ -64,7 +64,7 @@ internal static class StaffEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.PersonQueries.Staff(caller, id, page.After, page.Fetch, cancellation);
+        var outcome = await grains.PersonQueries.ListStaff(caller, id, page.After, page.Fetch, cancellation);
         if (!outcome.Succeeded)
         {
             return outcome.Refusal.ToProblem();

@@ -54,7 +54,7 @@ internal sealed class KeyEndpoints : IEndpoints
     ) =>
         CurrentKeyResponse.Of(
             caller,
-            caller.Key is { } key ? (await grains.ApiKey(key).Current(caller, cancellation)).Value : null,
+            caller.Key is { } key ? (await grains.ApiKey(key).GetOwn(caller, cancellation)).Value : null,
             operations
         );
 

@@ -49,7 +49,7 @@ internal sealed class MemberEndpoints : IEndpoints
         write.CreateOrReplace(
             $"/v1/members/{id}",
             () => grains.Member(id).Get(cancellation),
-            () => grains.Member(id).Put(write.Command, write.Body.ToProfile(), cancellation),
+            () => grains.Member(id).SaveProfile(write.Command, write.Body.ToProfile(), cancellation),
             MemberResponse.From
         );
 
@@ -67,7 +67,7 @@ internal sealed class MemberEndpoints : IEndpoints
             {
                 var outcome = await grains
                     .Member(id)
-                    .Put(command, write.Body.ApplyAndConvertToProfile(current), cancellation);
+                    .SaveProfile(command, write.Body.ApplyAndConvertToProfile(current), cancellation);
                 return outcome.ToResult(MemberResponse.From);
             }
         );

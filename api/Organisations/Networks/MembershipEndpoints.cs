@@ -43,7 +43,7 @@ internal static class MembershipEndpoints
             return refusal.ToProblem();
         }
 
-        var memberships = await grains.NetworkQueries.Members(
+        var memberships = await grains.NetworkQueries.ListMembershipsOfNetwork(
             id,
             filter.ToFilter(caller),
             filter.Page.After,
@@ -61,7 +61,7 @@ internal static class MembershipEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.NetworkQueries.MembershipSeenBy(caller, id, member, cancellation);
+        var outcome = await grains.NetworkQueries.GetMembership(caller, id, member, cancellation);
         return outcome.ToResult(MembershipResponse.From);
     }
 
@@ -75,7 +75,7 @@ internal static class MembershipEndpoints
             id,
             await grains
                 .Membership(id, write.Body.Member)
-                .Invite(write.Command, EnumNames.ApiNameOf(write.Body.Role), cancellation)
+                .InviteOrganisation(write.Command, EnumNames.ApiNameOf(write.Body.Role), cancellation)
         );
 
     private static async Task<ApiResult<MembershipResponse>> ApplyForMembership(
@@ -88,7 +88,7 @@ internal static class MembershipEndpoints
             id,
             await grains
                 .Membership(id, write.Body.Member)
-                .Apply(write.Command, EnumNames.ApiNameOf(write.Body.Role), cancellation)
+                .ApplyForMembership(write.Command, EnumNames.ApiNameOf(write.Body.Role), cancellation)
         );
 
     private static async Task<ApiResult<MembershipResponse>> Accept(
@@ -112,7 +112,7 @@ internal static class MembershipEndpoints
     )
     {
         RecordedYes yes = new(write.Body.TakesPart);
-        var outcome = await grains.Membership(id, member).RecordYes(write.Command, yes, cancellation);
+        var outcome = await grains.Membership(id, member).RecordConsent(write.Command, yes, cancellation);
         return outcome.ToResult(MembershipResponse.From);
     }
 
@@ -122,7 +122,7 @@ internal static class MembershipEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Membership(id, member).Leave(write.Command, cancellation)).ToResult(MembershipResponse.From);
+    ) => (await grains.Membership(id, member).End(write.Command, cancellation)).ToResult(MembershipResponse.From);
 
     private static ApiResult<MembershipResponse> ToCreatedResult(NetworkId id, Outcome<MembershipView> outcome) =>
         outcome.ToResult(MembershipResponse.From) with

@@ -18,7 +18,7 @@ internal static class MembershipSyncEndpoints
     {
         var outcome = await grains
             .MembershipSync(id, write.Command)
-            .Sync(write.Command, write.Body.ToEntries(), cancellation);
+            .SyncMembers(write.Command, write.Body.ToEntries(), cancellation);
         return outcome.Refusal is { Elements: { } elements } refusal
             ? refusal.ToProblem().WithErrors(ErrorsByField(refusal, elements))
             : outcome.ToResult(SyncResponse.From);

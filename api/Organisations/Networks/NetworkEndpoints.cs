@@ -54,7 +54,7 @@ internal sealed class NetworkEndpoints : IEndpoints
         write.CreateOrReplace(
             $"/v1/networks/{id}",
             () => grains.Network(id).Get(cancellation),
-            () => grains.Network(id).Put(write.Command, write.Body.ToProfile(), cancellation),
+            () => grains.Network(id).SaveProfile(write.Command, write.Body.ToProfile(), cancellation),
             NetworkResponse.Of
         );
 
@@ -72,7 +72,7 @@ internal sealed class NetworkEndpoints : IEndpoints
             {
                 var outcome = await grains
                     .Network(id)
-                    .Put(command, write.Body.ApplyAndConvertToProfile(current), cancellation);
+                    .SaveProfile(command, write.Body.ApplyAndConvertToProfile(current), cancellation);
                 return outcome.ToResult(NetworkResponse.Of);
             }
         );

@@ -24,9 +24,9 @@ internal static class NetworkReportEndpoints
             return refusal.ToProblem();
         }
 
-        var figures = await grains.NetworkQueries.Figures(id, cancellation);
-        var participants = await grains.NetworkQueries.Participants(id, page.After, page.Fetch, cancellation);
-        var recorded = await grains.NetworkQueries.RecordedParticipants(id, cancellation);
+        var figures = await grains.NetworkQueries.GetStatistics(id, cancellation);
+        var participants = await grains.NetworkQueries.ListParticipants(id, page.After, page.Fetch, cancellation);
+        var recorded = await grains.NetworkQueries.ListRecordedParticipants(id, cancellation);
         return NetworkReportResponse.Of(
             network.Value!,
             figures,

@@ -10,7 +10,7 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Api.Persons;
@@ -61,7 +61,7 @@ internal sealed class PersonEndpoints : IEndpoints
             return GatewayProblems.CursorInvalid;
         }
 
-        var outcome = await grains.Person(id).Export(caller, before, page.Fetch, cancellation);
+        var outcome = await grains.Person(id).GetDataExport(caller, before, page.Fetch, cancellation);
         return outcome.Succeeded ? PersonExportResponse.From(outcome.Value, page) : outcome.Refusal.ToProblem();
     }
 
@@ -79,7 +79,7 @@ internal sealed class PersonEndpoints : IEndpoints
 
         var outcome = await grains
             .Person(id)
-            .Correct(write.Command, new PersonCorrection(write.Body.Name, write.Body.Email), cancellation);
+            .CorrectDetails(write.Command, new PersonCorrection(write.Body.Name, write.Body.Email), cancellation);
         return outcome.ToResult(PersonResponse.From);
     }
 

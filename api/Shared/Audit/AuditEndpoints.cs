@@ -39,7 +39,7 @@ internal sealed class AuditEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.AuditQueries.Verify(caller, filter.Stream, filter.Page.After, cancellation);
+        var outcome = await grains.AuditQueries.VerifyJournal(caller, filter.Stream, filter.Page.After, cancellation);
         return outcome.Succeeded ? VerificationResponse.Of(outcome.Value, filter.Page) : outcome.Refusal.ToProblem();
     }
 }

@@ -74,7 +74,7 @@ internal sealed partial class CacheLease(
         try
         {
             var version = await grain
-                .Follow(_name, grant?.Version, stopping)
+                .RenewLease(_name, grant?.Version, stopping)
                 .WaitAsync(IPublicVersionGrain.Lease, clock, stopping);
             _grant = new(version, asked, version == grant?.Version ? grant.Store : new(options));
             return true;
@@ -94,7 +94,7 @@ internal sealed partial class CacheLease(
     }
 
     private async Task ReleaseLease(IPublicVersionGrain grain) =>
-        await grain.Leave(_name, CancellationToken.None).WaitAsync(retryPause, clock);
+        await grain.ReleaseLease(_name, CancellationToken.None).WaitAsync(retryPause, clock);
 
     [LoggerMessage(
         10,

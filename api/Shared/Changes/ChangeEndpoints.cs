@@ -47,7 +47,7 @@ internal sealed class ChangeEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (!await grains.FeedQueries.MayRead(caller, FeedId.OfMembers(id), cancellation))
+        if (!await grains.FeedQueries.CanRead(caller, FeedId.OfMembers(id), cancellation))
         {
             return NotFound;
         }
@@ -62,13 +62,13 @@ internal sealed class ChangeEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var epoch = await grains.Installation.Epoch(cancellation);
+        var epoch = await grains.Installation.GetEpoch(cancellation);
         if (filter.Epoch is { } known && known != epoch)
         {
             return ResyncRequired;
         }
 
-        var changes = await grains.ChangeQueries.Read(
+        var changes = await grains.ChangeQueries.ListBySelection(
             new ChangeSelection(filter.Seq, filter.Types, membersOf, filter.IsCoalesced, filter.Page.Limit),
             cancellation
         );

@@ -35,9 +35,9 @@ internal sealed class ExportEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var epoch = await grains.Installation.Epoch(cancellation);
+        var epoch = await grains.Installation.GetEpoch(cancellation);
         var foundPlace = page.After is null
-            ? new ExportPlace(epoch, await grains.ChangeQueries.Last(cancellation), ExportedKind.All[0].Type, "")
+            ? new ExportPlace(epoch, await grains.ChangeQueries.GetLastPosition(cancellation), ExportedKind.All[0].Type, "")
             : ExportPlace.Parse(page.After);
         if (foundPlace is not { } place || ExportedKind.Find(place.Type) is not { } kind)
         {
@@ -117,7 +117,7 @@ internal sealed class ExportEndpoints : IEndpoints
             return GatewayProblems.CursorInvalid;
         }
 
-        if (part.Epoch != await grains.Installation.Epoch(cancellation))
+        if (part.Epoch != await grains.Installation.GetEpoch(cancellation))
         {
             return ChangeEndpoints.ResyncRequired;
         }

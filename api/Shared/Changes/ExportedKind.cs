@@ -31,7 +31,7 @@ internal sealed partial record ExportedKind(
     /// <param name="response">What the resource's own endpoint returns.</param>
     public static ExportedKind Of<TView>(int place, ChangedThing kind, Func<TView, object> response) =>
         new(place, kind, async (it, range, cancellation) =>
-            ExportedLines.Of(await it.Read<TView>(range, cancellation), response)
+            ExportedLines.Of(await it.ListResources<TView>(range, cancellation), response)
         );
 
     /// <summary>The type with this name; null if there is none.</summary>

@@ -81,7 +81,7 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
     )
     {
         ConsultationFeedFilter filter = new(request.Selection, request.Page);
-        var open = await grains.ConsultationQueries.Current(
+        var open = await grains.ConsultationQueries.ListCurrent(
             request.Selection,
             filter.After,
             request.Page.Fetch,

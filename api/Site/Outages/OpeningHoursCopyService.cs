@@ -7,7 +7,7 @@ namespace NetworkBackend.Api.Site.Outages;
 /// outage lasts, so that its end is noticed.
 /// </summary>
 internal sealed class OpeningHoursCopyService(
-    DoorCopyKeeper keeper,
+    OpeningHoursCopyKeeper keeper,
     OutageProbe probe,
     Readiness readiness,
     GatewayOptions options,

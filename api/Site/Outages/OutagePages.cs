@@ -8,7 +8,7 @@ namespace NetworkBackend.Api.Site.Outages;
 
 /// <summary>Answers with the doors from this gateway's copy if the real page fails or hangs. Thread-safe.</summary>
 internal sealed partial class OutagePages(
-    DoorCopyKeeper keeper,
+    OpeningHoursCopyKeeper keeper,
     OutageProbe probe,
     CopiedPages pages,
     GatewayOptions options,

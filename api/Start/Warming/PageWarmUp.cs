@@ -35,7 +35,7 @@ internal sealed class PageWarmUp(Web.Site site, DeskPages desk, IGrainFactory gr
         await RenderSitePage(links.Centres, noQuery, cancellation);
         await RenderSitePage(links.Offerings, noQuery, cancellation);
         await RenderSitePage(links.News, noQuery, cancellation);
-        foreach (var centre in await grains.CentreQueries.ListShown(null, limit: 1, cancellation))
+        foreach (var centre in await grains.CentreQueries.ListForDisplay(null, limit: 1, cancellation))
         {
             await RenderSitePage(links.PathOf(centre.Id), noQuery, cancellation);
         }
@@ -44,7 +44,7 @@ internal sealed class PageWarmUp(Web.Site site, DeskPages desk, IGrainFactory gr
     public async Task RenderDeskPages(CancellationToken cancellation)
     {
         await RenderDeskPage(DeskLinks.SignIn, organisation: null, id: "", cancellation);
-        foreach (var centre in await grains.CentreQueries.ListShown(null, limit: 1, cancellation))
+        foreach (var centre in await grains.CentreQueries.ListForDisplay(null, limit: 1, cancellation))
         {
             await RenderDeskPage(DeskLinks.Routes.HomePath, centre.Id, id: "", cancellation);
             await RenderDeskPage(DeskLinks.Routes.Updates, centre.Id, id: "", cancellation);

@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
 using NetworkBackend.Networks;

@@ -1,4 +1,4 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
 
 namespace NetworkBackend.Activities;
@@ -83,7 +83,7 @@ public sealed partial record NewActivity(
 /// <param name="Ends">End time; null to keep the duration.</param>
 /// <param name="Owner">The centre that proposes it; null for the caller's.</param>
 [GenerateSerializer, Immutable, Alias("activity-again")]
-public sealed partial record ActivityAgain(Moment Starts, Moment? Ends = null, OrganisationId? Owner = null);
+public sealed partial record ActivityCopyRequest(Moment Starts, Moment? Ends = null, OrganisationId? Owner = null);
 
 /// <summary>Changes to an activity. Null fields stay unchanged.</summary>
 /// <param name="Profile">Its description.</param>

@@ -201,7 +201,7 @@ public sealed partial record ActivityView(
 
     /// <summary>What <see cref="Reason"/> explains; null if nothing has changed since publication, and in lists.</summary>
     [Id(48)]
-    public LastShapeChange? LastShapeChange { get; init; }
+    public LastScheduleChange? LastShapeChange { get; init; }
 
     /// <summary>True if <see cref="Actions"/> has the action.</summary>
     public bool Allows(ActivityAction action) => Actions.Contains(action);
@@ -259,12 +259,12 @@ public sealed partial record ShownSession(
 /// <param name="At">When it was changed.</param>
 /// <param name="Reason">The reason; null if it was redacted.</param>
 [GenerateSerializer, Immutable, Alias("past-shape")]
-public sealed partial record PastShape(ActivityShape To, DateTimeOffset At, string? Reason);
+public sealed partial record PastScheduleChange(ActivityShape To, DateTimeOffset At, string? Reason);
 
 /// <summary>An activity with its history of format and schedule changes.</summary>
 /// <param name="Shapes">The changes since it was published, oldest first.</param>
 [GenerateSerializer, Immutable, Alias("activity-account")]
-public sealed partial record ActivityAccount(ActivityView Activity, ImmutableArray<PastShape> Shapes);
+public sealed partial record ActivityAccount(ActivityView Activity, ImmutableArray<PastScheduleChange> Shapes);
 
 /// <summary>The state of an activity, and the caller's relation to it.</summary>
 /// <param name="HasBegun">True from the start time on, unless it is postponed or cancelled.</param>
@@ -275,7 +275,7 @@ public sealed partial record ActivityAccount(ActivityView Activity, ImmutableArr
 /// <param name="Dated">The start time, or the start of the period.</param>
 /// <param name="IsPublic">True if everybody may see it.</param>
 [GenerateSerializer, Immutable, Alias("activity-standing")]
-public sealed partial record ActivityStanding(
+public sealed partial record ActivityAccess(
     ActivityState State,
     bool HasBegun,
     bool IsOrganiser,

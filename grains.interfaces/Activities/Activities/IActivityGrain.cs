@@ -1,4 +1,4 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Journals;
 
 namespace NetworkBackend.Activities;
@@ -23,8 +23,8 @@ public interface IActivityGrain
         IActivityAttendance,
         IActivityReporting,
         IActivityWebhooks,
-        ITells,
-        IActsWhenDue
+        IOutboxOwner,
+        IHasDeadlines
 {
     /// <summary>Returns the activity, or <c>activity.not_found</c> if the caller may not see it yet.</summary>
     [Alias("get")]
@@ -43,5 +43,5 @@ public interface IActivityGrain
     /// the caller may not see it yet.
     /// </summary>
     [Alias("get-status-for-caller")]
-    Task<Outcome<ActivityStanding>> GetStatusForCaller(Caller by, CancellationToken cancellation);
+    Task<Outcome<ActivityAccess>> GetAccess(Caller by, CancellationToken cancellation);
 }

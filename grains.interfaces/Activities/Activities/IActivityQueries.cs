@@ -22,7 +22,7 @@ public interface IActivityQueries : IGrainWithStringKey
 
     /// <summary>Returns attendance statistics by centre, year and kind. Public.</summary>
     [Alias("attendance")]
-    Task<ImmutableArray<AttendanceCount>> Attendance(AttendanceFilter filter, CancellationToken cancellation);
+    Task<ImmutableArray<AttendanceCount>> ListAttendanceCounts(AttendanceFilter filter, CancellationToken cancellation);
 }
 
 /// <summary>Selects activities. Null matches any.</summary>

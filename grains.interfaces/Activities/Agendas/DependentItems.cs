@@ -14,7 +14,7 @@ public static class DependentItems
     {
         const ConfigureAwaitOptions quietly =
             ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing;
-        await grains.HouseWatch.CatchUp(CancellationToken.None).ConfigureAwait(quietly);
+        await grains.VenueChangeRelay.RelayPendingChanges(CancellationToken.None).ConfigureAwait(quietly);
     }
 
     /// <summary>The same. The watcher finds renamed organisations by itself, so the list makes no difference.</summary>

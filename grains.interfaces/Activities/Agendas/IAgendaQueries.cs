@@ -308,21 +308,21 @@ public interface IAgendaQueries : IGrainWithStringKey
     /// Returns the public occurrences of a selection after a cursor, earliest first, at most <paramref name="limit"/>.
     /// </summary>
     [Alias("read")]
-    Task<AgendaPage> Read(AgendaSelection selection, AgendaCursor? after, int limit, CancellationToken cancellation);
+    Task<AgendaPage> ListOccurrences(AgendaSelection selection, AgendaCursor? after, int limit, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the activities that were held, each once, latest first. Of the selection, only its centres and its venue
     /// count.
     /// </summary>
     [Alias("held")]
-    Task<AgendaPage> Held(AgendaSelection selection, AgendaCursor? before, int limit, CancellationToken cancellation);
+    Task<AgendaPage> ListHeldActivities(AgendaSelection selection, AgendaCursor? before, int limit, CancellationToken cancellation);
 
     /// <summary>
     /// Returns what is listed in a centre's house during some days, whoever organises it, earliest first. What is
     /// cancelled or over is left out.
     /// </summary>
     [Alias("in-house")]
-    Task<ImmutableArray<Occurrence>> InHouse(
+    Task<ImmutableArray<Occurrence>> ListAtVenue(
         OrganisationId centre,
         DateOnly from,
         DateOnly until,
@@ -333,42 +333,42 @@ public interface IAgendaQueries : IGrainWithStringKey
     /// Returns all occurrences of an activity, at least one, also of an unlisted one; or <c>activity.not_found</c>.
     /// </summary>
     [Alias("of-activity")]
-    Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation);
+    Task<Outcome<ImmutableArray<Occurrence>>> ListActivityOccurrences(ActivityId id, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the coming days that have left the schedules of a selection's activities, as cancelled. Calendars list
     /// them, because a program that imports events keeps those that merely disappear.
     /// </summary>
     [Alias("former-days")]
-    Task<ImmutableArray<Occurrence>> FormerDays(AgendaSelection selection, CancellationToken cancellation);
+    Task<ImmutableArray<Occurrence>> ListFormerDays(AgendaSelection selection, CancellationToken cancellation);
 
-    /// <summary>Returns what <see cref="OfActivity"/> does, followed by the activity's former days.</summary>
+    /// <summary>Returns what <see cref="ListActivityOccurrences"/> does, followed by the activity's former days.</summary>
     [Alias("calendar-of-activity")]
-    Task<Outcome<ImmutableArray<Occurrence>>> CalendarOfActivity(ActivityId id, CancellationToken cancellation);
+    Task<Outcome<ImmutableArray<Occurrence>>> ListActivityCalendarOccurrences(ActivityId id, CancellationToken cancellation);
 
     /// <summary>Returns the days of these activities about which people should ring first.</summary>
     [Alias("in-doubt")]
-    Task<ImmutableArray<Occurrence>> InDoubt(ImmutableArray<ActivityView> activities, CancellationToken cancellation);
+    Task<ImmutableArray<Occurrence>> ListUncertainOccurrences(ImmutableArray<ActivityView> activities, CancellationToken cancellation);
 
     /// <summary>Returns a centre's offerings for calendars, without those that nobody has confirmed lately.</summary>
     [Alias("calendar")]
-    Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation);
+    Task<ImmutableArray<OfferingCalendar>> GetOfferingCalendar(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Returns an offering for calendars, or <c>offering.not_found</c>.</summary>
     [Alias("calendar-of")]
-    Task<Outcome<OfferingCalendar>> Calendar(OfferingId id, CancellationToken cancellation);
+    Task<Outcome<OfferingCalendar>> GetOfferingCalendar(OfferingId id, CancellationToken cancellation);
 
     /// <summary>Says whether people would find an activity at this place.</summary>
     [Alias("check-place")]
-    Task<PlaceDoubt> CheckPlace(Location location, string? place, CancellationToken cancellation);
+    Task<PlaceDoubt> GetPlaceWarning(Location location, string? place, CancellationToken cancellation);
 
     /// <summary>Returns what a centre should say more about. Empty for others than its staff.</summary>
     [Alias("unclear")]
-    Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation);
+    Task<UnclearItems> ListUnclearItems(Caller by, OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>
     /// Returns whom a change would touch, earliest activity first. Empty for others than the centre's editors.
     /// </summary>
     [Alias("affected-by")]
-    Task<ImmutableArray<AffectedActivity>> AffectedBy(Caller by, PlannedChange planned, CancellationToken cancellation);
+    Task<ImmutableArray<AffectedActivity>> PreviewAffectedActivities(Caller by, PlannedChange planned, CancellationToken cancellation);
 }

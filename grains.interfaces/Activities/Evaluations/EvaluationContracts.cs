@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Calendars;
 using NetworkBackend.Changes;
+using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
 using NetworkBackend.Selections;

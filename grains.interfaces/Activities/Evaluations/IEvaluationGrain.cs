@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
 
 namespace NetworkBackend.Evaluations;
@@ -9,14 +9,14 @@ namespace NetworkBackend.Evaluations;
 /// after it has closed, all at once, and never for fewer than k answers (docs/design/privacy.md#evaluations).
 /// </summary>
 [Alias("evaluation"), GrainKey<ActivityId>('a')]
-public interface IEvaluationGrain : IActsWhenDue
+public interface IEvaluationGrain : IHasDeadlines
 {
     /// <summary>
     /// Sets up the evaluation. <paramref name="basedOn"/> is the expected version; 0 creates it. For organisers. After
     /// the first answer, only the deadline can change.
     /// </summary>
     [Alias("plan")]
-    Task<Outcome<EvaluationView>> Plan(
+    Task<Outcome<EvaluationView>> SavePlan(
         Command command,
         int basedOn,
         EvaluationPlan plan,
@@ -35,7 +35,7 @@ public interface IEvaluationGrain : IActsWhenDue
     /// </summary>
     /// <param name="count">The number of codes, 1 to 1,000.</param>
     [Alias("make-codes")]
-    Task<Outcome<ImmutableArray<string>>> MakeCodes(Command command, int count, CancellationToken cancellation);
+    Task<Outcome<ImmutableArray<string>>> CreateCodes(Command command, int count, CancellationToken cancellation);
 
     /// <summary>
     /// Records an answer between the start of the activity and the close of the evaluation, once per registration with
@@ -48,7 +48,7 @@ public interface IEvaluationGrain : IActsWhenDue
     /// <param name="code">The one-time code as typed; null to use the caller's own seat.</param>
     /// <param name="answers">Answers to some or all questions, at most one for each.</param>
     [Alias("answer")]
-    Task<Outcome<EvaluationView>> Answer(
+    Task<Outcome<EvaluationView>> SubmitAnswers(
         Command command,
         string? code,
         ImmutableArray<EvaluationAnswer> answers,
@@ -64,20 +64,20 @@ public interface IEvaluationGrain : IActsWhenDue
     /// Otherwise <c>evaluation.no_results</c>.
     /// </summary>
     [Alias("results")]
-    Task<Outcome<EvaluationResults>> Results(Caller by, CancellationToken cancellation);
+    Task<Outcome<EvaluationResults>> GetResults(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// As <see cref="MakeCodes"/>, and opens the usual evaluation in the same transaction if there is none.
+    /// As <see cref="CreateCodes"/>, and opens the usual evaluation in the same transaction if there is none.
     /// </summary>
     [Alias("hand-out-codes")]
-    Task<Outcome<ImmutableArray<string>>> HandOutCodes(Command command, int count, CancellationToken cancellation);
+    Task<Outcome<ImmutableArray<string>>> OpenAndCreateCodes(Command command, int count, CancellationToken cancellation);
 
     /// <summary>
     /// Called by the activity for <see cref="ActivityCompletion.AsksParticipants"/>, with what its owner sees.
     /// Safe to repeat.
     /// </summary>
     [Alias("open-usual")]
-    Task OpenUsual(Caller by, ActivityView activity, ActivityStanding standing, CancellationToken cancellation);
+    Task OpenWithDefaultPlan(Caller by, ActivityView activity, ActivityAccess standing, CancellationToken cancellation);
 
     /// <summary>Erases free-text answers of a closed evaluation. The counts stay. For organisers. Idempotent.</summary>
     /// <param name="text">
@@ -85,7 +85,7 @@ public interface IEvaluationGrain : IActsWhenDue
     /// </param>
     /// <param name="reason">Why, for the audit log.</param>
     [Alias("redact")]
-    Task<Outcome<EvaluationResults>> Redact(
+    Task<Outcome<EvaluationResults>> RedactAnswers(
         Command command,
         [Verbatim] string? text,
         string reason,
@@ -93,7 +93,7 @@ public interface IEvaluationGrain : IActsWhenDue
     );
 
     /// <summary>
-    /// As <see cref="Redact"/> for some words or phrases of one answer. Each becomes <c>[…]</c>, and the rest stays.
+    /// As <see cref="RedactAnswers"/> for some words or phrases of one answer. Each becomes <c>[…]</c>, and the rest stays.
     /// </summary>
     [Alias("redact-words")]
     Task<Outcome<EvaluationResults>> RedactWords(

@@ -10,7 +10,7 @@ public interface IEvaluationQueries : IGrainWithStringKey
     /// Returns the results of one question for reported activities, latest activity first, after a cursor.
     /// </summary>
     [Alias("compare")]
-    Task<ImmutableArray<ComparedResult>> Compare(
+    Task<ImmutableArray<ComparedResult>> ListResultsForQuestion(
         ComparisonFilter filter,
         ActivityCursor? before,
         int limit,

@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Networks;
 using NetworkBackend.Weekly;
 
@@ -9,7 +9,7 @@ namespace NetworkBackend.Offerings;
 /// Something that takes place at a centre every week, or that people can ask for. Keyed by <see cref="OfferingId"/>.
 /// </summary>
 [Alias("offering"), GrainKey<OfferingId>('v')]
-public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
+public interface IOfferingGrain : IHasDeadlines, IRemovableFromNetwork
 {
     /// <summary>Creates the offering, as a draft or published. For the centre's editors. Idempotent.</summary>
     [Alias("create")]
@@ -26,19 +26,19 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
     /// series. Idempotent.
     /// </summary>
     [Alias("change")]
-    Task<Outcome<OfferingView>> Change(Command command, OfferingFacts facts, CancellationToken cancellation);
+    Task<Outcome<OfferingView>> Edit(Command command, OfferingFacts facts, CancellationToken cancellation);
 
-    /// <summary>As <see cref="Change"/>, and also after it has ended if only texts differ. It stays ended.</summary>
+    /// <summary>As <see cref="Edit"/>, and also after it has ended if only texts differ. It stays ended.</summary>
     [Alias("correct")]
     Task<Outcome<OfferingView>> Correct(Command command, OfferingFacts facts, CancellationToken cancellation);
 
-    /// <summary>As <see cref="Change"/>, but the stored dates that differ stay, whichever the facts have.</summary>
+    /// <summary>As <see cref="Edit"/>, but the stored dates that differ stay, whichever the facts have.</summary>
     [Alias("change-series")]
-    Task<Outcome<OfferingView>> ChangeSeries(Command command, OfferingFacts facts, CancellationToken cancellation);
+    Task<Outcome<OfferingView>> EditSeries(Command command, OfferingFacts facts, CancellationToken cancellation);
 
-    /// <summary>As <see cref="ChangeSeries"/>, and publishes it in the same transaction.</summary>
+    /// <summary>As <see cref="EditSeries"/>, and publishes it in the same transaction.</summary>
     [Alias("change-and-publish")]
-    Task<Outcome<OfferingView>> ChangeAndPublish(Command command, OfferingFacts facts, CancellationToken cancellation);
+    Task<Outcome<OfferingView>> EditAndPublish(Command command, OfferingFacts facts, CancellationToken cancellation);
 
     /// <summary>
     /// Erases all texts of an offering that has ended. The reason takes the place of its description.
@@ -53,7 +53,7 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
 
     /// <summary>Publishes it, pauses it, or ends it. Idempotent.</summary>
     [Alias("move")]
-    Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation);
+    Task<Outcome<OfferingView>> SetState(Command command, OfferingState to, CancellationToken cancellation);
 
     /// <summary>Cancels one date, or gives it other times. No other date changes. Idempotent.</summary>
     [Alias("change-date")]
@@ -64,7 +64,7 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
     /// offering has ended. Idempotent.
     /// </summary>
     [Alias("write-note")]
-    Task<Outcome<OfferingView>> WriteNote(Command command, DateNote note, CancellationToken cancellation);
+    Task<Outcome<OfferingView>> SetDateNote(Command command, DateNote note, CancellationToken cancellation);
 
     /// <summary>Cancels single times, or restores them. Other times and the counts stay. Idempotent.</summary>
     [Alias("cancel-times")]
@@ -74,7 +74,7 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
     /// Says whether it goes on during these days although its centre is closed. Their times stay. Idempotent.
     /// </summary>
     [Alias("go-on")]
-    Task<Outcome<OfferingView>> GoOn(
+    Task<Outcome<OfferingView>> ExemptFromClosing(
         Command command,
         ImmutableArray<DateOnly> days,
         bool goesOn,
@@ -85,11 +85,11 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
     /// Notes how many people came on a day that is not in the future. Null removes the count. Idempotent.
     /// </summary>
     [Alias("count")]
-    Task<Outcome<OfferingView>> Count(Command command, DateOnly date, int? people, CancellationToken cancellation);
+    Task<Outcome<OfferingView>> RecordHeadCount(Command command, DateOnly date, int? people, CancellationToken cancellation);
 
     /// <summary>The same for several days: all or none.</summary>
     [Alias("count-days")]
-    Task<Outcome<OfferingView>> CountDays(
+    Task<Outcome<OfferingView>> RecordHeadCounts(
         Command command,
         ImmutableArray<OfferingCountChange> counts,
         CancellationToken cancellation
@@ -101,7 +101,7 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
 
     /// <summary>Confirms that all of it is still right today. Idempotent.</summary>
     [Alias("check")]
-    Task<Outcome<OfferingView>> Check(Command command, CancellationToken cancellation);
+    Task<Outcome<OfferingView>> ConfirmUpToDate(Command command, CancellationToken cancellation);
 
     /// <summary>Says whether it may be in a centre's house. For that centre's editors. Idempotent.</summary>
     [Alias("answer-as-host")]
@@ -114,7 +114,7 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
 
     /// <summary>Takes the new town and address of a centre, if it is in that centre's house. Idempotent.</summary>
     [Alias("follow")]
-    Task Follow(Command command, WatchedChange change, CancellationToken cancellation);
+    Task ApplyVenueChange(Command command, WatchedChange change, CancellationToken cancellation);
 
     /// <summary>
     /// Creates the offering, or changes the fields that the sender has changed or staff have ticked. For the centre's
@@ -130,7 +130,7 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
 
     /// <summary>Returns how the offering differs from what is wanted, and changes nothing.</summary>
     [Alias("compare-with-wanted")]
-    Task<Outcome<ProgrammeComparison>> CompareWithWanted(
+    Task<Outcome<ProgrammeComparison>> PreviewReconciliation(
         Caller by,
         Reconciliation reconciliation,
         WantedOffering wanted,
@@ -143,14 +143,14 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
 
     /// <summary>Returns its centre if it was public when it ended, and has not been erased; otherwise null.</summary>
     [Alias("find-centre-if-ended")]
-    Task<OrganisationId?> FindCentreIfEnded(CancellationToken cancellation);
+    Task<OrganisationId?> GetCentreIfEnded(CancellationToken cancellation);
 
     /// <summary>
     /// Returns how its present times misstate the days from <paramref name="first"/> until now. Empty for callers
     /// outside its owner.
     /// </summary>
     [Alias("compare-past-dates")]
-    Task<PastDateChanges> ComparePastDates(Caller by, DateOnly first, CancellationToken cancellation);
+    Task<PastDateChanges> GetPastDateChanges(Caller by, DateOnly first, CancellationToken cancellation);
 
     /// <summary>Returns true if everybody can see it, or once could.</summary>
     [Alias("has-been-public")]

@@ -31,7 +31,7 @@ public interface IOfferingImportGrain : IGrainWithStringKey
     /// </summary>
     /// <returns>For each entry in the same order, why it was refused; null if it was saved.</returns>
     [Alias("import"), ResponseTimeout("00:01:00")]
-    Task<ImmutableArray<Refusal?>> Import(
+    Task<ImmutableArray<Refusal?>> ImportOfferings(
         Command command,
         ImmutableArray<ListEntry> list,
         CancellationToken cancellation
@@ -42,7 +42,7 @@ public interface IOfferingImportGrain : IGrainWithStringKey
     /// <see cref="IOfferingGrain.Create"/>.
     /// </summary>
     [Alias("add"), ResponseTimeout("00:01:00")]
-    Task<Outcome<OfferingView>> Add(
+    Task<Outcome<OfferingView>> AddOffering(
         Command command,
         ListedOffering offering,
         bool publish,
@@ -53,7 +53,7 @@ public interface IOfferingImportGrain : IGrainWithStringKey
     /// Compares entries with the items that they name, in the same order. It only reads, so it waits for no import.
     /// </summary>
     [Alias("compare"), AlwaysInterleave]
-    Task<ImmutableArray<Outcome<ProgrammeComparison>>> Compare(
+    Task<ImmutableArray<Outcome<ProgrammeComparison>>> PreviewImport(
         Caller by,
         ImmutableArray<ListEntry> list,
         CancellationToken cancellation

@@ -24,7 +24,7 @@ public interface IOfferingQueries : IGrainWithStringKey
     /// <summary>The same for the centres, regions, topics, tags and kinds of a selection.</summary>
     /// <param name="withFigures">False to leave out how many came, which grows with every week.</param>
     [Alias("select")]
-    Task<ImmutableArray<OfferingView>> Select(
+    Task<ImmutableArray<OfferingView>> ListBySelection(
         Caller by,
         Selection selection,
         bool withFigures,
@@ -42,7 +42,7 @@ public interface IOfferingQueries : IGrainWithStringKey
     /// <param name="days">The number of days from then on.</param>
     /// <param name="limit">The maximum number of dates of each offering. Cancelled ones count.</param>
     [Alias("days-of")]
-    Task<OfferingDays> DaysOf(
+    Task<OfferingDays> ListWithDates(
         Caller by,
         OrganisationId centre,
         DateTimeOffset from,

@@ -6,5 +6,5 @@ public interface ISiteSearchQueries : IGrainWithStringKey
 {
     /// <summary>Returns one page of the answer. The question is neither logged nor stored.</summary>
     [Alias("answer")]
-    Task<SiteAnswer> Answer(SiteQuestion question, CancellationToken cancellation);
+    Task<SiteAnswer> GetResults(SiteQuestion question, CancellationToken cancellation);
 }

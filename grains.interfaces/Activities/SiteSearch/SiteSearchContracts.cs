@@ -1,6 +1,6 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Search;
 
 namespace NetworkBackend.SiteSearch;
@@ -32,7 +32,7 @@ public sealed partial record SiteQuestion(
 /// <param name="TextWithoutPlace">The question as it was typed, without the words that name the place.</param>
 /// <param name="IsRewritten">True if a literal search would be another search.</param>
 [GenerateSerializer, Immutable, Alias("site-answer")]
-public sealed partial record SiteAnswer(string Words, DoorsFromPlace? Place, string TextWithoutPlace, bool IsRewritten)
+public sealed partial record SiteAnswer(string Words, OpeningStatusesNearPlace? Place, string TextWithoutPlace, bool IsRewritten)
 {
     /// <summary>The offerings, activities and centres that have the words or meet the needs, by their fit.</summary>
     [Id(0)]
@@ -106,7 +106,7 @@ public sealed partial record SiteHit(FoundThing Thing, HitFit Fit, int? Distance
 
     /// <summary>Of a centre: its opening status.</summary>
     [Id(1)]
-    public Door? Door { get; init; }
+    public OpeningStatus? Door { get; init; }
 }
 
 /// <summary>What is on during a day that somebody asked for.</summary>

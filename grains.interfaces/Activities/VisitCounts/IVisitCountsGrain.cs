@@ -12,7 +12,7 @@ public interface IVisitCountsGrain : IGrainWithStringKey
     /// refusal's elements are the positions of the refused changes.
     /// </summary>
     [Alias("count")]
-    Task<Outcome<VisitYear>> Count(
+    Task<Outcome<VisitYear>> RecordCounts(
         Command command,
         ImmutableArray<VisitCountChange> changes,
         CancellationToken cancellation

@@ -15,7 +15,7 @@ public interface IMaintenanceGrain : IGrainWithStringKey
     /// the last copy and the last trial restore.
     /// </summary>
     [Alias("declare-backups")]
-    Task<Refusal?> DeclareBackups(Caller by, bool areElsewhere, CancellationToken cancellation);
+    Task<Refusal?> DeclareExternalBackups(Caller by, bool areElsewhere, CancellationToken cancellation);
 
     /// <summary>Confirms that the two secrets are stored away from the server. It holds until one is replaced.</summary>
     [Alias("confirm-secrets-stored")]
@@ -23,7 +23,7 @@ public interface IMaintenanceGrain : IGrainWithStringKey
 
     /// <summary>Declares that an operator watches the server without an uptime service.</summary>
     [Alias("declare-watched")]
-    Task<Refusal?> DeclareWatched(Caller by, CancellationToken cancellation);
+    Task<Refusal?> DeclareManualMonitoring(Caller by, CancellationToken cancellation);
 
     /// <summary>Records that something has polled the overall health check.</summary>
     [Alias("record-health-poll")]

@@ -9,9 +9,9 @@ public interface IStatusQueries : IGrainWithStringKey
     /// operators.
     /// </summary>
     [Alias("read")]
-    Task<Outcome<InstallationStatus>> Read(Caller by, CancellationToken cancellation);
+    Task<Outcome<InstallationStatus>> GetStatus(Caller by, CancellationToken cancellation);
 
     /// <summary>The troubles of the status without their details, for health checks and metrics.</summary>
     [Alias("troubles")]
-    Task<ImmutableArray<TroubleKind>> Troubles(CancellationToken cancellation);
+    Task<ImmutableArray<TroubleKind>> ListTroubles(CancellationToken cancellation);
 }

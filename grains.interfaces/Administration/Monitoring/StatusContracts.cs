@@ -1,5 +1,5 @@
-using NetworkBackend.Attention;
 using NetworkBackend.Hearings;
+using NetworkBackend.Notifications;
 using NetworkBackend.Restores;
 
 namespace NetworkBackend.Monitoring;

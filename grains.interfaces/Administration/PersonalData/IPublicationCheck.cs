@@ -47,5 +47,5 @@ public interface IPublicationCheck : IGrainWithStringKey
     /// confirmed findings.
     /// </summary>
     [Alias("find")]
-    Task<ImmutableArray<PublicationFinding>> Find(PublicationTexts texts, CancellationToken cancellation);
+    Task<ImmutableArray<PublicationFinding>> ListFindings(PublicationTexts texts, CancellationToken cancellation);
 }

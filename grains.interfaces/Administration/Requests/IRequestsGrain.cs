@@ -19,16 +19,16 @@ public interface IRequestsGrain : IGrainWithStringKey
     /// <param name="words">The name, address or number.</param>
     /// <param name="cancellation">Cancels the wait.</param>
     [Alias("find"), ResponseTimeout("00:01:00")]
-    Task<Outcome<FoundPeople>> Find(Command command, [Verbatim] string words, CancellationToken cancellation);
+    Task<Outcome<FoundPeople>> SearchPeople(Command command, [Verbatim] string words, CancellationToken cancellation);
 
     /// <summary>Returns everything about somebody. Ids of others are left out.</summary>
     [Alias("show")]
-    Task<Outcome<StoredData>> Show(Command command, DataSubject subject, CancellationToken cancellation);
+    Task<Outcome<StoredData>> DiscloseSubjectData(Command command, DataSubject subject, CancellationToken cancellation);
 
     /// <summary>
     /// Erases everything about somebody, and ends their role. Returns what is left, because another organisation or an
     /// operator has to erase it. Safe to repeat.
     /// </summary>
     [Alias("erase")]
-    Task<Outcome<DataSubject>> Erase(Command command, DataSubject subject, CancellationToken cancellation);
+    Task<Outcome<DataSubject>> EraseSubjectData(Command command, DataSubject subject, CancellationToken cancellation);
 }

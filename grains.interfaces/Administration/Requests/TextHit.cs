@@ -1,5 +1,5 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 using NetworkBackend.Search;
 
 namespace NetworkBackend.Requests;

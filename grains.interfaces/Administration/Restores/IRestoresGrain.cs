@@ -8,7 +8,7 @@ public interface IRestoresGrain : IGrainWithStringKey
     /// Returns what an organisation has yet to look at, in a language. Empty for others than its staff.
     /// </summary>
     [Alias("notes")]
-    Task<ImmutableArray<RestoreNote>> Notes(
+    Task<ImmutableArray<RestoreNote>> ListNotes(
         Caller by,
         OrganisationId organisation,
         string language,
@@ -17,7 +17,7 @@ public interface IRestoresGrain : IGrainWithStringKey
 
     /// <summary>Ends an organisation's task of a type. For its editors.</summary>
     [Alias("answer")]
-    Task<Refusal?> Answer(Caller by, OrganisationId organisation, string type, CancellationToken cancellation);
+    Task<Refusal?> CompleteTask(Caller by, OrganisationId organisation, string type, CancellationToken cancellation);
 
     /// <summary>Makes a hidden text or attachment public again. For the editors who have the task about it.</summary>
     /// <param name="command">Its id and caller.</param>
@@ -26,7 +26,7 @@ public interface IRestoresGrain : IGrainWithStringKey
     /// <param name="correctedText">Its text from now on; null for a part that cannot be corrected.</param>
     /// <param name="cancellation">Stops waiting.</param>
     [Alias("show-again")]
-    Task<Refusal?> ShowAgain(
+    Task<Refusal?> RepublishHiddenPart(
         Command command,
         OrganisationId organisation,
         string id,
@@ -38,5 +38,5 @@ public interface IRestoresGrain : IGrainWithStringKey
     /// Returns the steps that the last restore has repeated, in their order. Empty for others than operators.
     /// </summary>
     [Alias("repeated")]
-    Task<ImmutableArray<RepeatedStep>> Repeated(Caller by, string language, CancellationToken cancellation);
+    Task<ImmutableArray<RepeatedStep>> ListReplayedSteps(Caller by, string language, CancellationToken cancellation);
 }

@@ -29,7 +29,7 @@ public sealed partial record RestoreNote(
 );
 
 /// <summary>What staff need to decide about a hidden text or attachment.</summary>
-/// <param name="Id">Names it in <see cref="IRestoresGrain.ShowAgain"/>.</param>
+/// <param name="Id">Names it in <see cref="IRestoresGrain.RepublishHiddenPart"/>.</param>
 /// <param name="Picture">The picture, if it is one.</param>
 /// <param name="File">The file, if it is one.</param>
 [GenerateSerializer, Immutable, Alias("hidden-note")]

@@ -9,7 +9,7 @@ public interface IVersionQueries : IGrainWithStringKey
 {
     /// <summary>Compares two concurrent edits with the text that both are based on.</summary>
     [Alias("merge")]
-    Task<ImmutableArray<DifferencePart>> Merge(
+    Task<ImmutableArray<DifferencePart>> PreviewMerge(
         string before,
         string mine,
         string theirs,
@@ -18,20 +18,20 @@ public interface IVersionQueries : IGrainWithStringKey
 
     /// <summary>Returns what changed between two texts, word by word.</summary>
     [Alias("compare")]
-    Task<ImmutableArray<DifferenceRun>> Compare(string before, string after, CancellationToken cancellation);
+    Task<ImmutableArray<DifferenceRun>> ListDifferences(string before, string after, CancellationToken cancellation);
 
     /// <summary>
     /// Returns who last wrote something. Null if nobody did, and for callers who edit for no organisation.
     /// </summary>
     /// <param name="concept">Its grain type, e.g. <c>page</c>.</param>
     [Alias("last-author")]
-    Task<Authorship?> LastAuthor(Caller by, string concept, string id, CancellationToken cancellation);
+    Task<Authorship?> GetLastAuthor(Caller by, string concept, string id, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the versions of an activity's description before a number, newest first. For the organisers' editors.
     /// </summary>
     [Alias("of-activity")]
-    Task<Outcome<ImmutableArray<ActivityVersion>>> OfActivity(
+    Task<Outcome<ImmutableArray<ActivityVersion>>> ListActivityVersions(
         Caller by,
         ActivityId activity,
         long before,
@@ -41,7 +41,7 @@ public interface IVersionQueries : IGrainWithStringKey
 
     /// <summary>Returns the versions of a centre's profile before a number, newest first. For its editors.</summary>
     [Alias("of-centre")]
-    Task<Outcome<ImmutableArray<CentreVersion>>> OfCentre(
+    Task<Outcome<ImmutableArray<CentreVersion>>> ListCentreVersions(
         Caller by,
         OrganisationId centre,
         long before,
@@ -54,7 +54,7 @@ public interface IVersionQueries : IGrainWithStringKey
     /// editors of its owner.
     /// </summary>
     [Alias("of-draft")]
-    Task<Outcome<ImmutableArray<TextVersion>>> OfDraft(
+    Task<Outcome<ImmutableArray<TextVersion>>> ListUpdateVersions(
         Caller by,
         UpdateId update,
         long before,

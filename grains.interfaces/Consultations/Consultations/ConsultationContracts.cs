@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
-using NetworkBackend.Calendars;
 using NetworkBackend.Changes;
+using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
 using NetworkBackend.Networks;

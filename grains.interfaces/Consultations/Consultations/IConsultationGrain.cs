@@ -1,4 +1,4 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Journals;
 using NetworkBackend.Networks;
 
@@ -21,8 +21,8 @@ public interface IConsultationGrain
         IConsultationSigning,
         IConsultationSubmission,
         IConsultationPrivacy,
-        ITells,
-        IActsWhenDue,
+        IOutboxOwner,
+        IHasDeadlines,
         IRemovableFromNetwork
 {
     /// <summary>Returns the consultation, or <c>consultation.not_found</c>.</summary>
@@ -31,5 +31,5 @@ public interface IConsultationGrain
 
     /// <summary>Returns the response. For participants.</summary>
     [Alias("response")]
-    Task<Outcome<ResponseView>> Response(Caller by, CancellationToken cancellation);
+    Task<Outcome<ResponseView>> GetResponse(Caller by, CancellationToken cancellation);
 }

@@ -31,7 +31,7 @@ public interface IConsultationQueries : IGrainWithStringKey
     /// The same for the centres of a selection, with a deadline in its period. Op-eds come only if it names their kind.
     /// </summary>
     [Alias("select")]
-    Task<ImmutableArray<ConsultationView>> Select(
+    Task<ImmutableArray<ConsultationView>> ListBySelection(
         Caller by,
         ConsultationState? state,
         Selection selection,
@@ -42,7 +42,7 @@ public interface IConsultationQueries : IGrainWithStringKey
 
     /// <summary>Returns the selected responses that were submitted, latest first, after a cursor. Public.</summary>
     [Alias("submitted")]
-    Task<ImmutableArray<SubmittedResponse>> Submitted(
+    Task<ImmutableArray<SubmittedResponse>> ListSubmittedResponses(
         Selection selection,
         ResponseCursor? before,
         int limit,
@@ -54,13 +54,13 @@ public interface IConsultationQueries : IGrainWithStringKey
     /// Finds a page also by another copy of its URL.
     /// </summary>
     [Alias("same")]
-    Task<ImmutableArray<ConsultationView>> Same(string? url, string? reference, CancellationToken cancellation);
+    Task<ImmutableArray<ConsultationView>> ListDuplicates(string? url, string? reference, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the selected consultations that are not closed, earliest deadline first. Public, so without op-eds.
     /// </summary>
     [Alias("current")]
-    Task<ImmutableArray<CurrentConsultation>> Current(
+    Task<ImmutableArray<CurrentConsultation>> ListCurrent(
         Selection selection,
         ConsultationCursor? after,
         int limit,
@@ -69,13 +69,13 @@ public interface IConsultationQueries : IGrainWithStringKey
 
     /// <summary>Returns the consultations of a centre whose text is begun and not submitted.</summary>
     [Alias("unsubmitted")]
-    Task<ImmutableArray<ConsultationId>> Unsubmitted(OrganisationId centre, CancellationToken cancellation);
+    Task<ImmutableArray<ConsultationId>> ListUnsubmitted(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the consultation whose response was submitted as this file, or <c>submission.unknown_file</c>.
     /// </summary>
     [Alias("of-file")]
-    Task<Outcome<ConsultationId>> OfFile(FileHash hash, CancellationToken cancellation);
+    Task<Outcome<ConsultationId>> GetIdBySubmittedFile(FileHash hash, CancellationToken cancellation);
 }
 
 /// <summary>A joint response in the list of those that were submitted.</summary>

@@ -1,6 +1,6 @@
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Minutes;
 using NetworkBackend.Persons;
-using NetworkBackend.Proceedings;
 
 namespace NetworkBackend.Consultations;
 
@@ -382,7 +382,7 @@ public sealed partial record ResponseView(
 }
 
 /// <summary>A step that a response requires from an organisation.</summary>
-/// <param name="Type">The task: one of <see cref="Waiting.WaitingTypes"/>.</param>
+/// <param name="Type">The task: one of <see cref="Waiting.TaskTypes"/>.</param>
 /// <param name="Until">The deadline.</param>
 /// <param name="Section">The number of the section, if the task is about one.</param>
 /// <param name="By">The organisation that caused it; null if none did.</param>
@@ -410,23 +410,23 @@ public sealed partial record ResponseStep(
     [Id(3)]
     public Waiting.TaskOrigin Origin { get; init; }
 
-    /// <inheritdoc cref="Waiting.WaitingTask.TimesMovedEarlier"/>
+    /// <inheritdoc cref="Waiting.StaffTask.TimesMovedEarlier"/>
     [Id(4)]
     public int TimesMovedEarlier { get; init; }
 
-    /// <inheritdoc cref="Waiting.WaitingTask.TimesAnswered"/>
+    /// <inheritdoc cref="Waiting.StaffTask.TimesAnswered"/>
     [Id(5)]
     public int TimesAnswered { get; init; }
 
-    /// <inheritdoc cref="Waiting.WaitingTask.IsPaused"/>
+    /// <inheritdoc cref="Waiting.StaffTask.IsPaused"/>
     [Id(6)]
     public bool IsPaused { get; init; }
 
-    /// <inheritdoc cref="Waiting.WaitingTask.HasMessage"/>
+    /// <inheritdoc cref="Waiting.StaffTask.HasMessage"/>
     [Id(7)]
     public bool HasMessage { get; init; }
 
-    /// <inheritdoc cref="Waiting.WaitingTask.IsEndOfThread"/>
+    /// <inheritdoc cref="Waiting.StaffTask.IsEndOfThread"/>
     [Id(8)]
     public bool IsEndOfThread { get; init; }
 }

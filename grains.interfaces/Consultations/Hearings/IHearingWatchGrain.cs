@@ -18,5 +18,5 @@ public interface IHearingWatchGrain : IGrainWithStringKey
     /// other servers.
     /// </summary>
     [Alias("failures"), AlwaysInterleave]
-    Task<ImmutableArray<HearingFailure>> Failures(CancellationToken cancellation);
+    Task<ImmutableArray<HearingFailure>> ListFailures(CancellationToken cancellation);
 }

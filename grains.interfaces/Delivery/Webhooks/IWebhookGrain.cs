@@ -14,12 +14,12 @@ public interface IWebhookGrain : IGrainWithStringKey
 
     /// <summary>Changes the URL or the event types, or disables or enables the webhook. For editors.</summary>
     [Alias("change")]
-    Task<Outcome<WebhookView>> Change(Command command, WebhookChange change, CancellationToken cancellation);
+    Task<Outcome<WebhookView>> Edit(Command command, WebhookChange change, CancellationToken cancellation);
 
     /// <summary>Rotates the secret; deliveries are signed with both secrets during the overlap. For editors.</summary>
     /// <param name="overlap">How long both secrets are used.</param>
     [Alias("rotate")]
-    Task<Outcome<WebhookView>> Rotate(Command command, TimeSpan overlap, CancellationToken cancellation);
+    Task<Outcome<WebhookView>> RotateSecret(Command command, TimeSpan overlap, CancellationToken cancellation);
 
     /// <summary>Deletes the webhook and its log permanently. For editors.</summary>
     [Alias("remove")]
@@ -29,19 +29,19 @@ public interface IWebhookGrain : IGrainWithStringKey
     /// Sends a test event immediately, also to a disabled webhook, and returns the result. For editors.
     /// </summary>
     [Alias("test")]
-    Task<Outcome<DeliveryView>> Test(Caller by, CancellationToken cancellation);
+    Task<Outcome<DeliveryView>> SendTestEvent(Caller by, CancellationToken cancellation);
 
     /// <summary>Delivers a message again, whether it was delivered or failed. For editors.</summary>
     [Alias("replay")]
-    Task<Outcome<DeliveryView>> Replay(Caller by, string message, CancellationToken cancellation);
+    Task<Outcome<DeliveryView>> ReplayDelivery(Caller by, string message, CancellationToken cancellation);
 
     /// <summary>Delivers all changes after a position again. For editors.</summary>
     [Alias("replay-since")]
-    Task<Outcome<WebhookView>> ReplaySince(Caller by, long seq, CancellationToken cancellation);
+    Task<Outcome<WebhookView>> ReplayChangesSince(Caller by, long seq, CancellationToken cancellation);
 
     /// <summary>Returns the log of deliveries, newest first, after a cursor. For its organisation.</summary>
     [Alias("deliveries")]
-    Task<Outcome<ImmutableArray<DeliveryView>>> Deliveries(
+    Task<Outcome<ImmutableArray<DeliveryView>>> ListDeliveries(
         Caller by,
         DeliveryState? state,
         DeliveryPlace? after,
@@ -53,7 +53,7 @@ public interface IWebhookGrain : IGrainWithStringKey
     /// Delivers everything that is due. Returns when nothing is left to deliver now, or after some minutes.
     /// </summary>
     [Alias("deliver"), ResponseTimeout("00:20:00")]
-    Task Deliver(CancellationToken cancellation);
+    Task DeliverDueMessages(CancellationToken cancellation);
 }
 
 /// <summary>A cursor in the log of deliveries.</summary>

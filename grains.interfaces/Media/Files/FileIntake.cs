@@ -136,7 +136,7 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
     }
 
     /// <summary>Deletes a received file that was not stored.</summary>
-    public Task Discard(FileParts parts) => grains.FileQueries.Discard(parts, CancellationToken.None);
+    public Task Discard(FileParts parts) => grains.FileQueries.DiscardUpload(parts, CancellationToken.None);
 
     private async Task<(long Length, string Hash, FileFault? Fault)> Receive(
         FileKind kind,
@@ -167,7 +167,7 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
                 }
 
                 hash.AppendData(buffer, 0, count);
-                await grains.FileQueries.Write(parts, number, ImmutableArray.Create(buffer, 0, count), cancellation);
+                await grains.FileQueries.WriteUploadPart(parts, number, ImmutableArray.Create(buffer, 0, count), cancellation);
                 if (count < FileParts.Size)
                 {
                     return (length, Convert.ToHexStringLower(hash.GetHashAndReset()), null);
@@ -185,7 +185,7 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
         for (var number = 0; (long)number * FileParts.Size < length; number++)
         {
             await to.WriteAsync(
-                (await grains.FileQueries.Written(parts, number, cancellation)).AsMemory(),
+                (await grains.FileQueries.GetUploadPart(parts, number, cancellation)).AsMemory(),
                 cancellation
             );
         }

@@ -17,5 +17,5 @@ public interface IFileGrain : IGrainWithStringKey
     /// <c>file.not_found</c>.
     /// </summary>
     [Alias("see")]
-    Task<Outcome<FileView>> See(Caller by, CancellationToken cancellation);
+    Task<Outcome<FileView>> GetForCaller(Caller by, CancellationToken cancellation);
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Pictures;
 
 /// <summary>A picture. Keyed by <see cref="PictureId"/>.</summary>
 [Alias("picture"), GrainKey<PictureId>('b')]
-public interface IPictureGrain : ITells
+public interface IPictureGrain : IOutboxOwner
 {
     /// <summary>
     /// Stores a picture for a centre, in all sizes from the smallest to the largest. For the centre's editors.
@@ -34,7 +34,7 @@ public interface IPictureGrain : ITells
 
     /// <summary>Changes the alternative text and focal point. Idempotent.</summary>
     [Alias("describe")]
-    Task<Outcome<PictureView>> Describe(Command command, PictureCaption caption, CancellationToken cancellation);
+    Task<Outcome<PictureView>> SetCaption(Command command, PictureCaption caption, CancellationToken cancellation);
 
     /// <summary>
     /// Records the caption that another grain has saved with its own command, so that feeds and caches follow. Returns
@@ -65,14 +65,14 @@ public interface IPictureGrain : ITells
     /// <c>picture.not_found</c>.
     /// </summary>
     [Alias("see")]
-    Task<Outcome<PictureView>> See(Caller by, CancellationToken cancellation);
+    Task<Outcome<PictureView>> GetForCaller(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the owner whose items may name this id: also after <see cref="Remove"/>, so that an item is saved
     /// without the photo instead of being refused. Null for any other id.
     /// </summary>
     [Alias("find-owner")]
-    Task<OrganisationId?> FindOwner(CancellationToken cancellation);
+    Task<OrganisationId?> GetOwner(CancellationToken cancellation);
 
     /// <summary>
     /// Lists the items that <see cref="Remove"/> would take the photo from, current ones first. For the owner's

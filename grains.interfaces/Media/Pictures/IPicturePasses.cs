@@ -14,7 +14,7 @@ public interface IPicturePasses : IGrainWithStringKey
 {
     /// <summary>Returns a key's pass for each picture. It never changes, and neither do the feeds.</summary>
     [Alias("issue")]
-    Task<ImmutableDictionary<PictureId, string>> Issue(
+    Task<ImmutableDictionary<PictureId, string>> ListPasses(
         KeyId key,
         ImmutableArray<PictureId> pictures,
         CancellationToken cancellation
@@ -22,5 +22,5 @@ public interface IPicturePasses : IGrainWithStringKey
 
     /// <summary>Returns the caller whom a pass stands for; the public if it is wrong, or its key has ended.</summary>
     [Alias("resolve")]
-    Task<Caller> Resolve(PictureId picture, string pass, CancellationToken cancellation);
+    Task<Caller> GetPassHolder(PictureId picture, string pass, CancellationToken cancellation);
 }

@@ -1,4 +1,4 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -6,7 +6,7 @@ namespace NetworkBackend.Feeds;
 
 /// <summary>A feed: an ordered list of updates. Keyed by <see cref="FeedId"/>.</summary>
 [Alias("feed"), GrainKey<FeedId>('f')]
-public interface IFeedGrain : IActsWhenDue
+public interface IFeedGrain : IHasDeadlines
 {
     /// <summary>The number of newest entries in a window; also the maximum page size.</summary>
     const int WindowSize = 100;
@@ -16,7 +16,7 @@ public interface IFeedGrain : IActsWhenDue
 
     /// <summary>Wakes the long polls after a change of an update that is already recorded in the database.</summary>
     [Alias("on-update-changed")]
-    Task OnUpdateChanged(CancellationToken cancellation);
+    Task WakeLongPolls(CancellationToken cancellation);
 
     /// <summary>
     /// Pins an entry until a future time. Another time replaces the previous one; the same changes nothing. The pin
@@ -24,11 +24,11 @@ public interface IFeedGrain : IActsWhenDue
     /// found".
     /// </summary>
     [Alias("pin")]
-    Task<Outcome<FeedPin>> Pin(Command command, UpdateId update, Moment until, CancellationToken cancellation);
+    Task<Outcome<FeedPin>> PinEntry(Command command, UpdateId update, Moment until, CancellationToken cancellation);
 
     /// <summary>Removes a pin and returns the feed's version. Idempotent.</summary>
     [Alias("unpin")]
-    Task<Outcome<long>> Unpin(Command command, UpdateId update, CancellationToken cancellation);
+    Task<Outcome<long>> UnpinEntry(Command command, UpdateId update, CancellationToken cancellation);
 
     /// <summary>Returns the newest entries immediately.</summary>
     [Alias("get-newest-entries"), AlwaysInterleave]
@@ -39,5 +39,5 @@ public interface IFeedGrain : IActsWhenDue
     /// null after about 20 seconds without a change.
     /// </summary>
     [Alias("wait-for-change"), AlwaysInterleave, ResponseTimeout("00:00:30")]
-    Task<FeedWindow?> WaitForChange(long known, CancellationToken cancellation);
+    Task<FeedWindow?> GetNewestEntriesWhenChanged(long known, CancellationToken cancellation);
 }

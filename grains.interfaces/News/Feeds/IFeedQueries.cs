@@ -12,19 +12,19 @@ public interface IFeedQueries : IGrainWithStringKey
 
     /// <summary>Returns a page of a feed, whole or selected.</summary>
     [Alias("read")]
-    Task<FeedPage> Read(FeedQuery query, CancellationToken cancellation);
+    Task<FeedPage> GetPage(FeedQuery query, CancellationToken cancellation);
 
     /// <summary>
     /// Returns entries with a place below <paramref name="before"/>, newest first, at most <paramref name="limit"/>.
     /// </summary>
     [Alias("page")]
-    Task<ImmutableArray<FeedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation);
+    Task<ImmutableArray<FeedEntry>> ListEntries(FeedId feed, long before, int limit, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the selected entries after a cursor, by when they entered the selection, latest first.
     /// </summary>
     [Alias("select")]
-    Task<SelectedEntries> Select(
+    Task<SelectedEntries> ListBySelection(
         FeedId feed,
         Selection selection,
         UpdateCursor? before,
@@ -37,14 +37,14 @@ public interface IFeedQueries : IGrainWithStringKey
     /// current state; at most <paramref name="limit"/>.
     /// </summary>
     [Alias("changed")]
-    Task<ImmutableArray<FeedChange>> Changed(FeedId feed, long after, int limit, CancellationToken cancellation);
+    Task<ImmutableArray<FeedChange>> ListChanges(FeedId feed, long after, int limit, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the newest entries of each of some feeds, as the feed <c>all</c> has them, without galleries and without
     /// the announcements of activities.
     /// </summary>
     [Alias("newest-without-activities")]
-    Task<ImmutableArray<FeedEntry>> NewestWithoutActivities(
+    Task<ImmutableArray<FeedEntry>> ListNewestWithoutActivities(
         ImmutableArray<FeedId> feeds,
         int limit,
         CancellationToken cancellation
@@ -54,7 +54,7 @@ public interface IFeedQueries : IGrainWithStringKey
     /// Returns the front page: the newest joint updates, and all centres by id with their newest update.
     /// </summary>
     [Alias("wall")]
-    Task<Wall> Wall(CancellationToken cancellation);
+    Task<Wall> GetFrontPage(CancellationToken cancellation);
 
     /// <summary>Returns the feeds that the caller may read, by id, after a cursor.</summary>
     [Alias("list")]
@@ -65,5 +65,5 @@ public interface IFeedQueries : IGrainWithStringKey
     /// has another for its members.
     /// </summary>
     [Alias("may-read")]
-    Task<bool> MayRead(Caller by, FeedId feed, CancellationToken cancellation);
+    Task<bool> CanRead(Caller by, FeedId feed, CancellationToken cancellation);
 }

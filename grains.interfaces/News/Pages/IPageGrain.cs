@@ -25,7 +25,7 @@ public interface IPageGrain : IGrainWithStringKey
     /// Writes a page of a centre's earlier website; null for one of the whole network. For operators.
     /// </summary>
     [Alias("bring")]
-    Task<Outcome<PageView>> Bring(
+    Task<Outcome<PageView>> Import(
         Command command,
         OrganisationId? centre,
         ImmutableArray<UpdateText> texts,
@@ -34,7 +34,7 @@ public interface IPageGrain : IGrainWithStringKey
 
     /// <summary>Returns the versions of the page before a number, newest first. For those who may write it.</summary>
     [Alias("versions")]
-    Task<Outcome<ImmutableArray<TextVersion>>> Versions(
+    Task<Outcome<ImmutableArray<TextVersion>>> ListVersions(
         Caller by,
         long before,
         int limit,

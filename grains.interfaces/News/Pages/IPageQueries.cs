@@ -10,16 +10,16 @@ public interface IPageQueries : IGrainWithStringKey
 
     /// <summary>Returns the pages of a centre; with null those of the whole network.</summary>
     [Alias("of-centre")]
-    Task<ImmutableArray<PageSummary>> OfCentre(OrganisationId? centre, int limit, CancellationToken cancellation);
+    Task<ImmutableArray<PageSummary>> ListByCentre(OrganisationId? centre, int limit, CancellationToken cancellation);
 
     /// <summary>Returns where the content of an earlier website's URL is now; null if unknown.</summary>
     /// <param name="address">Its path, or a query such as <c>?p=12</c>; <c>?</c> for its front page.</param>
     /// <param name="host">Its host. Several earlier sites can have had the same path.</param>
     /// <param name="isOnlyOfHost">False to find also what only another host had at this path.</param>
     [Alias("moved-to")]
-    Task<string?> MovedTo(string address, string host, bool isOnlyOfHost, CancellationToken cancellation);
+    Task<string?> GetRedirectTarget(string address, string host, bool isOnlyOfHost, CancellationToken cancellation);
 
     /// <summary>True if the caller may write the pages of the whole network, and those of every centre.</summary>
     [Alias("may-edit-all")]
-    Task<bool> MayEditAll(Caller by, CancellationToken cancellation);
+    Task<bool> CanEditAll(Caller by, CancellationToken cancellation);
 }

@@ -18,7 +18,7 @@ public interface IRecommendationsGrain : IGrainWithStringKey
     /// out.
     /// </summary>
     [Alias("write")]
-    Task<Outcome<RecommendationsView>> Write(
+    Task<Outcome<RecommendationsView>> ReplaceRecommendations(
         Command command,
         ImmutableArray<WrittenRecommendation> items,
         CancellationToken cancellation
@@ -28,18 +28,18 @@ public interface IRecommendationsGrain : IGrainWithStringKey
     /// Corrects one recommendation or, without a number, adds it at the end. The others stay as they are.
     /// </summary>
     [Alias("put")]
-    Task<Outcome<RecommendationsView>> Put(Command command, WrittenRecommendation item, CancellationToken cancellation);
+    Task<Outcome<RecommendationsView>> SaveRecommendation(Command command, WrittenRecommendation item, CancellationToken cancellation);
 
     /// <summary>Removes one recommendation that has no answer. Idempotent.</summary>
     [Alias("remove")]
-    Task<Outcome<RecommendationsView>> Remove(Command command, int number, CancellationToken cancellation);
+    Task<Outcome<RecommendationsView>> RemoveRecommendation(Command command, int number, CancellationToken cancellation);
 
     /// <summary>
     /// Records what the service answers. For its editors; for editors of the update's owner, if nobody at the service
     /// can do it. Idempotent. The earlier answer stays in the history, unless its text is erased.
     /// </summary>
     [Alias("answer")]
-    Task<Outcome<RecommendationsView>> Answer(
+    Task<Outcome<RecommendationsView>> RecordAnswer(
         Command command,
         int number,
         RecommendationAnswer answer,
@@ -49,7 +49,7 @@ public interface IRecommendationsGrain : IGrainWithStringKey
 
     /// <summary>Records what was seen when both looked again, and perhaps a new date. For editors of both.</summary>
     [Alias("see")]
-    Task<Outcome<RecommendationsView>> See(
+    Task<Outcome<RecommendationsView>> RecordFollowUp(
         Command command,
         int number,
         string text,

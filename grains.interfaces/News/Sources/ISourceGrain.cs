@@ -14,11 +14,11 @@ public interface ISourceGrain : IGrainWithStringKey
 
     /// <summary>Returns the polling status of the source. For the centre's staff.</summary>
     [Alias("health")]
-    Task<Outcome<SourceHealth>> Health(Caller by, CancellationToken cancellation);
+    Task<Outcome<SourceHealth>> GetHealth(Caller by, CancellationToken cancellation);
 
     /// <summary>Changes the source's settings. Idempotent.</summary>
     [Alias("change")]
-    Task<Outcome<SourceView>> Change(Command command, SourceChange change, CancellationToken cancellation);
+    Task<Outcome<SourceView>> Edit(Command command, SourceChange change, CancellationToken cancellation);
 
     /// <summary>Removes the source permanently. Imported updates remain.</summary>
     [Alias("remove")]
@@ -42,18 +42,18 @@ public interface ISourceGrain : IGrainWithStringKey
     /// subscription was requested.
     /// </summary>
     [Alias("answer-hub")]
-    Task<bool> AnswerHub(HubQuestion question, CancellationToken cancellation);
+    Task<bool> AnswerHubVerification(HubQuestion question, CancellationToken cancellation);
 
     /// <summary>True if a callback token belongs to a pending or active subscription.</summary>
     [Alias("awaits")]
-    Task<bool> Awaits(string token, CancellationToken cancellation);
+    Task<bool> IsCallbackTokenValid(string token, CancellationToken cancellation);
 
     /// <summary>
     /// Accepts a delivery from the source's hub and returns immediately; the content is imported afterwards. If that
     /// fails, the source itself is polled soon.
     /// </summary>
     [Alias("hear")]
-    Task<Heard> Hear(HubDelivery delivery, CancellationToken cancellation);
+    Task<Heard> AcceptHubDelivery(HubDelivery delivery, CancellationToken cancellation);
 
     /// <summary>Polls the source if it is due. Only the poller calls it.</summary>
     [Alias("poll-if-due"), ResponseTimeout("00:02:00")]

@@ -25,5 +25,5 @@ public interface ISourceQueries : IGrainWithStringKey
     /// It stores nothing. For the centre's editors.
     /// </summary>
     [Alias("find-feed"), ResponseTimeout("00:00:40")]
-    Task<Outcome<FoundFeed>> FindFeed(Caller by, FeedSearch search, CancellationToken cancellation);
+    Task<Outcome<FoundFeed>> GetDiscoveredFeed(Caller by, FeedSearch search, CancellationToken cancellation);
 }

@@ -1,4 +1,4 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Journals;
 
 namespace NetworkBackend.Updates;
@@ -17,8 +17,8 @@ public interface IUpdateGrain
         IUpdateErasure,
         IUpdateMirroring,
         IUpdateAnnouncing,
-        ITells,
-        IActsWhenDue
+        IOutboxOwner,
+        IHasDeadlines
 {
     /// <summary>
     /// Returns what the caller may see of the update; <c>update.not_found</c> if it does not exist or the caller may

@@ -89,11 +89,11 @@ public interface IUpdateQueries : IGrainWithStringKey
 {
     /// <summary>Returns what an update announces, also an unlisted activity; null if people wrote it.</summary>
     [Alias("announced")]
-    Task<Announced?> Announced(UpdateId update, CancellationToken cancellation);
+    Task<Announced?> GetAnnouncedItem(UpdateId update, CancellationToken cancellation);
 
     /// <summary>The same for an organisation's staff. Only its parties get an unlisted activity.</summary>
     [Alias("announced-to")]
-    Task<Announced?> AnnouncedTo(
+    Task<Announced?> GetAnnouncedItemForStaff(
         Caller by,
         OrganisationId organisation,
         UpdateId update,
@@ -102,14 +102,14 @@ public interface IUpdateQueries : IGrainWithStringKey
 
     /// <summary>Returns for each of some updates the listed activity that it announces, or null.</summary>
     [Alias("announced-activities")]
-    Task<ImmutableArray<ActivityId?>> AnnouncedActivities(
+    Task<ImmutableArray<ActivityId?>> ListAnnouncedActivities(
         ImmutableArray<UpdateId> updates,
         CancellationToken cancellation
     );
 
     /// <summary>Returns those of the given centres for which nobody can answer at the desk.</summary>
     [Alias("unattended")]
-    Task<ImmutableArray<OrganisationId>> Unattended(
+    Task<ImmutableArray<OrganisationId>> ListCentresWithoutStaff(
         ImmutableArray<OrganisationId> centres,
         CancellationToken cancellation
     );

@@ -1,8 +1,8 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Files;
+using NetworkBackend.Minutes;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
-using NetworkBackend.Proceedings;
 
 namespace NetworkBackend.Updates;
 

@@ -1,8 +1,8 @@
 using NetworkBackend.Changes;
 using NetworkBackend.Feeds;
 using NetworkBackend.Ids;
+using NetworkBackend.Minutes;
 using NetworkBackend.Networks;
-using NetworkBackend.Proceedings;
 
 namespace NetworkBackend.Updates;
 

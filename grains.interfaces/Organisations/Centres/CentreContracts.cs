@@ -100,7 +100,7 @@ public sealed partial record CentreClosing(DateTimeOffset At, OrganisationId? Su
 /// <param name="IsTermOver">True after the last day of its board's term, in Europe/Oslo.</param>
 /// <param name="Closing">Its end; null while it exists.</param>
 /// <param name="HasHours">
-/// Only as pages show it (<see cref="ICentreQueries.Shown"/>): true if its page has opening hours for each day.
+/// Only as pages show it (<see cref="ICentreQueries.GetForDisplay"/>): true if its page has opening hours for each day.
 /// </param>
 [GenerateSerializer, Immutable, Alias("centre-view")]
 public sealed partial record CentreView(

@@ -5,11 +5,11 @@ namespace NetworkBackend.Centres;
 
 /// <summary>A centre. Keyed by <see cref="OrganisationId"/>.</summary>
 [Alias("centre"), GrainKey<OrganisationId>('o')]
-public interface ICentreGrain : ITells
+public interface ICentreGrain : IOutboxOwner
 {
     /// <summary>Creates the centre (operators) or replaces its profile (its editors). Idempotent.</summary>
     [Alias("put")]
-    Task<Outcome<CentreView>> Put(Command command, CentreProfile profile, CancellationToken cancellation);
+    Task<Outcome<CentreView>> SaveProfile(Command command, CentreProfile profile, CancellationToken cancellation);
 
     /// <summary>
     /// Replaces the profile with one that began with the telephone number and address that the site shows. These can

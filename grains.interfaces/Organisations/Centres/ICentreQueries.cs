@@ -30,38 +30,38 @@ public interface ICentreQueries : IGrainWithStringKey
     /// text.
     /// </summary>
     [Alias("shown")]
-    Task<CentreView?> Shown(OrganisationId centre, CancellationToken cancellation);
+    Task<CentreView?> GetForDisplay(OrganisationId centre, CancellationToken cancellation);
 
-    /// <summary>Returns all centres as <see cref="Shown"/> does, by id, after a cursor.</summary>
+    /// <summary>Returns all centres as <see cref="GetForDisplay"/> does, by id, after a cursor.</summary>
     [Alias("list-shown")]
-    Task<ImmutableArray<CentreView>> ListShown(string? after, int limit, CancellationToken cancellation);
+    Task<ImmutableArray<CentreView>> ListForDisplay(string? after, int limit, CancellationToken cancellation);
 
     /// <summary>
     /// True if the centre has coming activities or published offerings, which people would come to in vain after its
     /// end.
     /// </summary>
     [Alias("expects-people")]
-    Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation);
+    Task<bool> HasUpcomingProgramme(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the activities that name the centre in any role, and that have not ended or can get another date.
     /// </summary>
     [Alias("coming-activities")]
-    Task<ImmutableArray<ActivityId>> ComingActivities(OrganisationId centre, CancellationToken cancellation);
+    Task<ImmutableArray<ActivityId>> ListUpcomingActivities(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Returns those of the given ids that are not centres.</summary>
     [Alias("missing")]
-    Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
+    Task<ImmutableArray<OrganisationId>> ListUnknownIds(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
 
     /// <summary>Returns those of the given organisations that are closed centres.</summary>
     [Alias("closed")]
-    Task<ImmutableArray<OrganisationId>> Closed(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
+    Task<ImmutableArray<OrganisationId>> ListClosedIds(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
 
     /// <summary>
     /// Returns a centre's notifications, oldest first, after a cursor, at most <paramref name="limit"/>. For its staff.
     /// </summary>
     [Alias("notices")]
-    Task<Outcome<ImmutableArray<CentreNotice>>> Notices(
+    Task<Outcome<ImmutableArray<CentreNotice>>> ListNotices(
         Caller by,
         OrganisationId centre,
         NoticeCursor? after,

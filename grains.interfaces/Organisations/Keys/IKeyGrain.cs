@@ -13,7 +13,7 @@ public interface IKeyGrain : IGrainWithStringKey
 
     /// <summary>Issues the key like <see cref="Issue"/>, with the next code of a <see cref="SignInChain"/>.</summary>
     [Alias("issue-after")]
-    Task<Outcome<KeyView>> IssueAfter(Command command, KeyRequest request, string code, CancellationToken cancellation);
+    Task<Outcome<KeyView>> IssueNextInChain(Command command, KeyRequest request, string code, CancellationToken cancellation);
 
     /// <summary>Revokes the key, effective from the next request. Idempotent.</summary>
     [Alias("revoke")]
@@ -38,11 +38,11 @@ public interface IKeyGrain : IGrainWithStringKey
 
     /// <summary>Issues this key as the successor of another one, whose grain has checked the permission.</summary>
     [Alias("succeed")]
-    Task<Outcome<KeyView>> Succeed(Command command, KeyRequest request, CancellationToken cancellation);
+    Task<Outcome<KeyView>> IssueSuccessor(Command command, KeyRequest request, CancellationToken cancellation);
 
     /// <summary>The same after a rotation: this key shares the idempotency keys of <paramref name="first"/>.</summary>
     [Alias("inherit")]
-    Task<Outcome<KeyView>> Inherit(Command command, KeyRequest request, KeyId first, CancellationToken cancellation);
+    Task<Outcome<KeyView>> IssueRotatedSuccessor(Command command, KeyRequest request, KeyId first, CancellationToken cancellation);
 
     /// <summary>
     /// Exchanges a sign-in link for a browser session. A link works once, then gives <c>auth.link_ended</c>. Repeating
@@ -66,7 +66,7 @@ public interface IKeyGrain : IGrainWithStringKey
     /// complete link.
     /// </summary>
     [Alias("link-target")]
-    Task<Outcome<SignInLinkTarget>> LinkTarget(string presented, CancellationToken cancellation);
+    Task<Outcome<SignInLinkTarget>> GetSignInLinkTarget(string presented, CancellationToken cancellation);
 
     /// <summary>Registers a passkey from the caller's device, for the organisation that the caller acts for.</summary>
     /// <param name="device">The name of the device, 1 to 100 characters.</param>
@@ -76,7 +76,7 @@ public interface IKeyGrain : IGrainWithStringKey
 
     /// <summary>Returns the public credential of a passkey; <c>auth.link_ended</c> if there is no valid one.</summary>
     [Alias("passkey")]
-    Task<Outcome<string>> Passkey(CancellationToken cancellation);
+    Task<Outcome<string>> GetPasskey(CancellationToken cancellation);
 
     /// <summary>Creates a browser session after the gateway has verified a passkey.</summary>
     [Alias("sign-in-with-passkey")]
@@ -91,7 +91,7 @@ public interface IKeyGrain : IGrainWithStringKey
     /// Returns this key to a caller who authenticated with it; <c>key.not_found</c> to everybody else.
     /// </summary>
     [Alias("current")]
-    Task<Outcome<KeyView>> Current(Caller by, CancellationToken cancellation);
+    Task<Outcome<KeyView>> GetOwn(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Authenticates a presented key and returns its caller; <see cref="RefusalKind.Unauthenticated"/> if it is wrong,

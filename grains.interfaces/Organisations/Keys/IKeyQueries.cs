@@ -15,24 +15,24 @@ public interface IKeyQueries : IGrainWithStringKey
     /// its leaders.
     /// </summary>
     [Alias("of-programs")]
-    Task<ImmutableArray<KeyView>> OfPrograms(Caller by, OrganisationId organisation, CancellationToken cancellation);
+    Task<ImmutableArray<KeyView>> ListProgramKeys(Caller by, OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>Returns the valid API keys that former leaders made, and that nobody has replaced yet.</summary>
     [Alias("of-former-leaders")]
-    Task<ImmutableArray<KeyView>> OfFormerLeaders(OrganisationId organisation, CancellationToken cancellation);
+    Task<ImmutableArray<KeyView>> ListKeysOfFormerLeaders(OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>True for an API key, valid or not, whose maker no longer leads its organisation.</summary>
     [Alias("is-of-former-leader")]
-    Task<bool> IsOfFormerLeader(KeyId key, CancellationToken cancellation);
+    Task<bool> IsIssuedByFormerLeader(KeyId key, CancellationToken cancellation);
 
     /// <summary>Returns the caller's own sessions and passkeys for the same organisation, newest first.</summary>
     [Alias("sessions")]
-    Task<ImmutableArray<KeyView>> Sessions(Caller by, CancellationToken cancellation);
+    Task<ImmutableArray<KeyView>> ListSessions(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the role that an earlier caller has now. That of a person is the current one, and only signing out
     /// everywhere ends it; that of a machine client is that of its key.
     /// </summary>
     [Alias("role-now")]
-    Task<Role> RoleNow(Caller by, CancellationToken cancellation);
+    Task<Role> GetCurrentRole(Caller by, CancellationToken cancellation);
 }

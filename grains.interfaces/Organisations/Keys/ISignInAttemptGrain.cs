@@ -9,9 +9,9 @@ public interface ISignInAttemptGrain : IGrainWithStringKey
 {
     /// <summary>Stores the challenge, in memory only. If the silo stops, the person has to try again.</summary>
     [Alias("begin")]
-    Task Begin(string asked, CancellationToken cancellation);
+    Task StoreChallenge(string asked, CancellationToken cancellation);
 
     /// <summary>Returns the challenge once; null from then on, and after five minutes.</summary>
     [Alias("end")]
-    Task<string?> End(CancellationToken cancellation);
+    Task<string?> ConsumeChallenge(CancellationToken cancellation);
 }

@@ -10,7 +10,7 @@ public static class SignInChain
     private const int IdLength = 24;
     private const int SecretLength = 32;
 
-    /// <summary>Derives the next code. It works only if <see cref="IKeyGrain.IssueAfter"/> has issued it.</summary>
+    /// <summary>Derives the next code. It works only if <see cref="IKeyGrain.IssueNextInChain"/> has issued it.</summary>
     public static string Next(string code)
     {
         // Keyed with the code, so that the stored hash of a code says nothing about the next one.

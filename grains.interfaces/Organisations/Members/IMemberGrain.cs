@@ -8,7 +8,7 @@ public interface IMemberGrain : IGrainWithStringKey
 {
     /// <summary>Creates the member (operators) or replaces its profile (its leaders). Idempotent.</summary>
     [Alias("put")]
-    Task<Outcome<MemberView>> Put(Command command, MemberProfile profile, CancellationToken cancellation);
+    Task<Outcome<MemberView>> SaveProfile(Command command, MemberProfile profile, CancellationToken cancellation);
 
     /// <summary>Returns the member, or <c>member.not_found</c>.</summary>
     [Alias("get")]

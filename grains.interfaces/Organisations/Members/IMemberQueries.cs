@@ -10,9 +10,9 @@ public interface IMemberQueries : IGrainWithStringKey
 
     /// <summary>Returns the organisation with a nine-digit organisation number, or null.</summary>
     [Alias("with-number")]
-    Task<OrganisationId?> WithNumber(string number, CancellationToken cancellation);
+    Task<OrganisationId?> GetIdByOrganisationNumber(string number, CancellationToken cancellation);
 
     /// <summary>Returns those of the given ids that belong to neither a member nor a centre.</summary>
     [Alias("missing")]
-    Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
+    Task<ImmutableArray<OrganisationId>> ListUnknownIds(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
 }

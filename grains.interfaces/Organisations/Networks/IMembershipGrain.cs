@@ -8,11 +8,11 @@ public interface IMembershipGrain : IGrainWithStringKey
 {
     /// <summary>Invites the organisation. For leaders of the network's coordinators, and operators.</summary>
     [Alias("invite")]
-    Task<Outcome<MembershipView>> Invite(Command command, string role, CancellationToken cancellation);
+    Task<Outcome<MembershipView>> InviteOrganisation(Command command, string role, CancellationToken cancellation);
 
     /// <summary>Applies for membership. For the organisation's leaders.</summary>
     [Alias("apply")]
-    Task<Outcome<MembershipView>> Apply(Command command, string role, CancellationToken cancellation);
+    Task<Outcome<MembershipView>> ApplyForMembership(Command command, string role, CancellationToken cancellation);
 
     /// <summary>
     /// Accepts an invitation or application, for the side that received it. <paramref name="since"/> sets an earlier
@@ -33,7 +33,7 @@ public interface IMembershipGrain : IGrainWithStringKey
     /// last coordinator (<c>membership.last_coordinator</c>).
     /// </summary>
     [Alias("leave")]
-    Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation);
+    Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation);
 
     /// <summary>Gives a member another role.</summary>
     [Alias("change-role")]
@@ -44,5 +44,5 @@ public interface IMembershipGrain : IGrainWithStringKey
     /// Idempotent.
     /// </summary>
     [Alias("record-yes")]
-    Task<Outcome<MembershipView>> RecordYes(Command command, RecordedYes yes, CancellationToken cancellation);
+    Task<Outcome<MembershipView>> RecordConsent(Command command, RecordedYes yes, CancellationToken cancellation);
 }

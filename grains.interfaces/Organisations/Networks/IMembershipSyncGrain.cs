@@ -12,7 +12,7 @@ public interface IMembershipSyncGrain : IGrainWithStringKey
     /// memberships directly. Repeating the command completes an interrupted run and returns the first results.
     /// </summary>
     [Alias("sync"), ResponseTimeout("00:00:30")]
-    Task<Outcome<ImmutableArray<SyncedMember>>> Sync(
+    Task<Outcome<ImmutableArray<SyncedMember>>> SyncMembers(
         Command command,
         ImmutableArray<SyncEntry> entries,
         CancellationToken cancellation

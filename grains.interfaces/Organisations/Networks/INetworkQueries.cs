@@ -10,11 +10,11 @@ public interface INetworkQueries : IGrainWithStringKey
 
     /// <summary>Returns the national networks by id, also closed ones. Only operators create them.</summary>
     [Alias("national")]
-    Task<ImmutableArray<NetworkView>> National(CancellationToken cancellation);
+    Task<ImmutableArray<NetworkView>> ListNational(CancellationToken cancellation);
 
     /// <summary>Returns a network's memberships by member id, after a cursor.</summary>
     [Alias("members")]
-    Task<ImmutableArray<MembershipView>> Members(
+    Task<ImmutableArray<MembershipView>> ListMembershipsOfNetwork(
         NetworkId network,
         MembershipFilter filter,
         string? after,
@@ -27,7 +27,7 @@ public interface INetworkQueries : IGrainWithStringKey
     /// application or invitation that came to nothing.
     /// </summary>
     [Alias("membership-seen-by")]
-    Task<Outcome<MembershipView>> MembershipSeenBy(
+    Task<Outcome<MembershipView>> GetMembership(
         Caller by,
         NetworkId network,
         OrganisationId member,
@@ -36,7 +36,7 @@ public interface INetworkQueries : IGrainWithStringKey
 
     /// <summary>Returns the current and former members of a network by organisation id, after a cursor.</summary>
     [Alias("participants")]
-    Task<ImmutableArray<Participant>> Participants(
+    Task<ImmutableArray<Participant>> ListParticipants(
         NetworkId network,
         string? after,
         int limit,
@@ -45,15 +45,15 @@ public interface INetworkQueries : IGrainWithStringKey
 
     /// <summary>Returns the statistics of a network; zeros if it does not exist.</summary>
     [Alias("figures")]
-    Task<NetworkFigures> Figures(NetworkId network, CancellationToken cancellation);
+    Task<NetworkFigures> GetStatistics(NetworkId network, CancellationToken cancellation);
 
     /// <summary>Returns those of the given ids that belong to no network.</summary>
     [Alias("missing")]
-    Task<ImmutableArray<NetworkId>> Missing(ImmutableArray<NetworkId> ids, CancellationToken cancellation);
+    Task<ImmutableArray<NetworkId>> ListUnknownIds(ImmutableArray<NetworkId> ids, CancellationToken cancellation);
 
     /// <summary>Returns an organisation's relation to the given networks, in the same order.</summary>
     [Alias("standings")]
-    Task<ImmutableArray<NetworkStanding>> Standings(
+    Task<ImmutableArray<NetworkStanding>> ListStandings(
         ImmutableArray<NetworkId> ids,
         OrganisationId organisation,
         CancellationToken cancellation
@@ -65,27 +65,27 @@ public interface INetworkQueries : IGrainWithStringKey
 
     /// <summary>True if the organisation is a coordinator of the network.</summary>
     [Alias("coordinates")]
-    Task<bool> Coordinates(NetworkId network, OrganisationId organisation, CancellationToken cancellation);
+    Task<bool> IsCoordinator(NetworkId network, OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>Returns an organisation's memberships in every state, by network id.</summary>
     [Alias("memberships-of")]
-    Task<ImmutableArray<MembershipView>> MembershipsOf(OrganisationId organisation, CancellationToken cancellation);
+    Task<ImmutableArray<MembershipView>> ListMembershipsOfOrganisation(OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>Returns the networks in which an organisation may begin a new item.</summary>
     [Alias("open-to")]
-    Task<ImmutableArray<NetworkId>> OpenTo(OrganisationId organisation, CancellationToken cancellation);
+    Task<ImmutableArray<NetworkId>> ListOpenForNewItems(OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>The same for an update or an activity, which a coordinator may also post after the last day.</summary>
     [Alias("open-to-news")]
-    Task<ImmutableArray<NetworkId>> OpenToNews(OrganisationId organisation, CancellationToken cancellation);
+    Task<ImmutableArray<NetworkId>> ListOpenForNews(OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the invited organisations whose yes a coordinator has recorded, by id. They have no periods.
     /// </summary>
     [Alias("recorded-participants")]
-    Task<ImmutableArray<Participant>> RecordedParticipants(NetworkId network, CancellationToken cancellation);
+    Task<ImmutableArray<Participant>> ListRecordedParticipants(NetworkId network, CancellationToken cancellation);
 
     /// <summary>Returns the invited organisations whose yes a coordinator can record, by id.</summary>
     [Alias("recordable")]
-    Task<ImmutableArray<OrganisationId>> Recordable(NetworkId network, CancellationToken cancellation);
+    Task<ImmutableArray<OrganisationId>> ListRecordableInvitees(NetworkId network, CancellationToken cancellation);
 }

@@ -16,5 +16,5 @@ public interface IRemovableFromNetwork : IGrainWithStringKey
 
     /// <summary>Ends that task, and erases the coordinator's reason. For the owner's editors. Idempotent.</summary>
     [Alias("acknowledge-removal")]
-    Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation);
+    Task<Refusal?> AcknowledgeNetworkRemoval(Command command, NetworkId network, CancellationToken cancellation);
 }

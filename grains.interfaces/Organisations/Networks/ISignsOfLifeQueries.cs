@@ -20,9 +20,9 @@ public interface ISignsOfLifeQueries : IGrainWithStringKey
 {
     /// <summary>Returns all centres that have not closed down, for operators; empty for others.</summary>
     [Alias("of-all")]
-    Task<ImmutableArray<SignsOfLife>> OfAllCentres(Caller by, CancellationToken cancellation);
+    Task<ImmutableArray<SignsOfLife>> ListForAllCentres(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns a network's active centres, for its coordinators' staff and operators; empty for others.</summary>
     [Alias("of-network")]
-    Task<ImmutableArray<SignsOfLife>> OfNetwork(Caller by, NetworkId network, CancellationToken cancellation);
+    Task<ImmutableArray<SignsOfLife>> ListForNetwork(Caller by, NetworkId network, CancellationToken cancellation);
 }

@@ -25,7 +25,7 @@ public interface IColleaguesGrain : IGrainWithStringKey
     /// colleague without a link; repeating it completes it.
     /// </summary>
     [Alias("add")]
-    Task<Outcome<KeyView>> Add(Command command, NewColleague colleague, CancellationToken cancellation);
+    Task<Outcome<KeyView>> AddColleague(Command command, NewColleague colleague, CancellationToken cancellation);
 
     /// <summary>
     /// Ends the account's sign-in address, passkeys, sign-in links, sessions, API keys, door links and identities. The

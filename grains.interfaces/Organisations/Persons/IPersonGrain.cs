@@ -14,7 +14,7 @@ public interface IPersonGrain : IGrainWithStringKey
     /// Registers the person and grants a role, in one transaction. For operators and the organisation's leaders.
     /// </summary>
     [Alias("register-as")]
-    Task<Outcome<PersonView>> RegisterAs(
+    Task<Outcome<PersonView>> RegisterWithRole(
         Command command,
         PersonDetails details,
         Authority authority,
@@ -26,7 +26,7 @@ public interface IPersonGrain : IGrainWithStringKey
     /// registered. Only for operators if the person has a role elsewhere, too.
     /// </summary>
     [Alias("correct")]
-    Task<Outcome<PersonView>> Correct(Command command, PersonCorrection correction, CancellationToken cancellation);
+    Task<Outcome<PersonView>> CorrectDetails(Command command, PersonCorrection correction, CancellationToken cancellation);
 
     /// <summary>
     /// Grants the person a role in an organisation. For operators, and for leaders whose organisation registered the
@@ -34,7 +34,7 @@ public interface IPersonGrain : IGrainWithStringKey
     /// Idempotent.
     /// </summary>
     [Alias("grant")]
-    Task<Outcome<PersonView>> Grant(
+    Task<Outcome<PersonView>> GrantRole(
         Command command,
         OrganisationId organisation,
         Role role,
@@ -46,7 +46,7 @@ public interface IPersonGrain : IGrainWithStringKey
     /// sign-in links there stay ended if the role returns. Idempotent.
     /// </summary>
     [Alias("revoke")]
-    Task<Outcome<PersonView>> Revoke(Command command, OrganisationId organisation, CancellationToken cancellation);
+    Task<Outcome<PersonView>> RevokeRole(Command command, OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>
     /// Grants a role, or revokes it with <see cref="Role.None"/>. In every command, only an operator can take away an
@@ -73,7 +73,7 @@ public interface IPersonGrain : IGrainWithStringKey
     /// Returns all data about the person, with journal entries before a position. For the person and operators.
     /// </summary>
     [Alias("export"), ResponseTimeout("00:00:30")]
-    Task<Outcome<PersonExport>> Export(Caller by, long before, int limit, CancellationToken cancellation);
+    Task<Outcome<PersonExport>> GetDataExport(Caller by, long before, int limit, CancellationToken cancellation);
 
     /// <summary>
     /// Erases the person's details and revokes all roles (GDPR article 17). For the person, operators, and leaders of
@@ -110,7 +110,7 @@ public interface IPersonGrain : IGrainWithStringKey
 
     /// <summary>
     /// Makes a pending address the person's sign-in address at the caller's organisation, and ends the earlier one.
-    /// <see cref="Attention.ISignInAddresses.Confirm"/> calls this after it has checked the mailed code. Idempotent.
+    /// <see cref="Attention.ISignInAddresses.ConfirmAddress"/> calls this after it has checked the mailed code. Idempotent.
     /// </summary>
     [Alias("confirm-sign-in-address")]
     Task<Outcome<PersonView>> ConfirmSignInAddress(
@@ -134,27 +134,27 @@ public interface IPersonGrain : IGrainWithStringKey
     /// Ends the person's credentials in one transaction, for <see cref="IColleaguesGrain.SignOutEverywhere"/>.
     /// </summary>
     [Alias("end-credentials")]
-    Task<Refusal?> EndCredentials(Command command, OrganisationId organisation, CancellationToken cancellation);
+    Task<Refusal?> RevokeCredentials(Command command, OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the organisation and role that the person acts in: the chosen organisation, or their only one.
     /// </summary>
     [Alias("acting-for")]
-    Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation);
+    Task<Outcome<Authority>> GetAuthority(OrganisationId? chosen, CancellationToken cancellation);
 
     /// <summary>Returns the person's current role in an organisation.</summary>
     [Alias("role-for")]
-    Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation);
+    Task<Role> GetRole(OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>Returns the person's current access to an organisation.</summary>
     [Alias("access-to")]
-    Task<PersonAccess> AccessTo(OrganisationId organisation, CancellationToken cancellation);
+    Task<PersonAccess> GetAccess(OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>Returns the access that one of the person's keys gives. It has no role if the key has ended.</summary>
     [Alias("access-with")]
-    Task<PersonAccess> AccessWith(KeyId key, KeyRequest request, CancellationToken cancellation);
+    Task<PersonAccess> GetKeyAccess(KeyId key, KeyRequest request, CancellationToken cancellation);
 
     /// <summary>True if the person is registered and not erased.</summary>
     [Alias("is-known")]
-    Task<bool> IsKnown(CancellationToken cancellation);
+    Task<bool> IsRegistered(CancellationToken cancellation);
 }

@@ -8,7 +8,7 @@ public interface IPersonQueries : IGrainWithStringKey
     /// Returns an organisation's staff by person id, after a cursor. For its own staff and operators.
     /// </summary>
     [Alias("staff")]
-    Task<Outcome<ImmutableArray<StaffView>>> Staff(
+    Task<Outcome<ImmutableArray<StaffView>>> ListStaff(
         Caller by,
         OrganisationId organisation,
         string? after,
@@ -21,9 +21,9 @@ public interface IPersonQueries : IGrainWithStringKey
     /// is not linked.
     /// </summary>
     [Alias("linked")]
-    Task<IdentityLink?> Linked(string identity, CancellationToken cancellation);
+    Task<IdentityLink?> GetIdentityLink(string identity, CancellationToken cancellation);
 
     /// <summary>Returns the caller's own name; null for a caller without a person.</summary>
     [Alias("own-name")]
-    Task<string?> OwnName(Caller by, CancellationToken cancellation);
+    Task<string?> GetOwnName(Caller by, CancellationToken cancellation);
 }

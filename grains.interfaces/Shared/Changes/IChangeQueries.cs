@@ -6,18 +6,18 @@ public interface IChangeQueries : IGrainWithStringKey
 {
     /// <summary>Returns the position of the last change, or 0.</summary>
     [Alias("last")]
-    Task<long> Last(CancellationToken cancellation);
+    Task<long> GetLastPosition(CancellationToken cancellation);
 
     /// <summary>Returns the position of the last change of one of some types, or 0.</summary>
     [Alias("last-of")]
-    Task<long> LastOf(ImmutableArray<string> types, CancellationToken cancellation);
+    Task<long> GetLastPositionOfTypes(ImmutableArray<string> types, CancellationToken cancellation);
 
     /// <summary>
     /// Returns public changes after a position, oldest first, at most <paramref name="limit"/>, optionally of some
     /// types only.
     /// </summary>
     [Alias("after")]
-    Task<ImmutableArray<ChangeEntry>> After(
+    Task<ImmutableArray<ChangeEntry>> ListPublicAfter(
         long seq,
         ImmutableArray<string> types,
         int limit,
@@ -29,5 +29,5 @@ public interface IChangeQueries : IGrainWithStringKey
     /// members.
     /// </summary>
     [Alias("read")]
-    Task<ImmutableArray<ChangeEntry>> Read(ChangeSelection selection, CancellationToken cancellation);
+    Task<ImmutableArray<ChangeEntry>> ListBySelection(ChangeSelection selection, CancellationToken cancellation);
 }

@@ -6,5 +6,5 @@ public interface IExportQueries : IGrainWithStringKey
 {
     /// <summary>Returns resources by the type of their view, e.g. <c>CentreView</c>.</summary>
     [Alias("read"), ResponseTimeout("00:00:30")]
-    Task<ExportSlice<TView>> Read<TView>(ExportRange range, CancellationToken cancellation);
+    Task<ExportSlice<TView>> ListResources<TView>(ExportRange range, CancellationToken cancellation);
 }

@@ -14,7 +14,7 @@ public sealed partial record PublicVersion(Guid Activation, long Position);
 [Alias("public-version-grain"), GrainKey('q', "public-version")]
 public interface IPublicVersionGrain : IGrainWithStringKey
 {
-    /// <summary>How long a gateway may serve its cache after it sent the last answered <see cref="Follow"/>.</summary>
+    /// <summary>How long a gateway may serve its cache after it sent the last answered <see cref="RenewLease"/>.</summary>
     static readonly TimeSpan Lease = TimeSpan.FromSeconds(2);
 
     /// <summary>How often the grain looks for commits that nobody has announced, such as sign-ups.</summary>
@@ -22,16 +22,16 @@ public interface IPublicVersionGrain : IGrainWithStringKey
 
     /// <summary>Returns when no gateway can serve a response from before a committed position. Idempotent.</summary>
     [Alias("announce")]
-    Task Announce(long position, CancellationToken cancellation);
+    Task AnnouncePosition(long position, CancellationToken cancellation);
 
     /// <summary>Returns the version when it differs from the known one, or after a third of a lease.</summary>
     /// <param name="gateway">A name that no other gateway has.</param>
     /// <param name="known">The gateway serves nothing older than this; null if it serves nothing.</param>
     /// <param name="cancellation">Stops waiting.</param>
     [Alias("follow")]
-    Task<PublicVersion> Follow(string gateway, PublicVersion? known, CancellationToken cancellation);
+    Task<PublicVersion> RenewLease(string gateway, PublicVersion? known, CancellationToken cancellation);
 
     /// <summary>Ends the lease of a gateway that no longer serves its cache.</summary>
     [Alias("leave")]
-    Task Leave(string gateway, CancellationToken cancellation);
+    Task ReleaseLease(string gateway, CancellationToken cancellation);
 }

@@ -10,5 +10,5 @@ public interface IExternalIds : IGrainWithStringKey
     /// Returns the id with a prefix such as <c>upd</c>. It never changes, and outsiders cannot work it out.
     /// </summary>
     [Alias("derive")]
-    Task<string> Derive(string prefix, OrganisationId owner, string externalId, CancellationToken cancellation);
+    Task<string> GetDerivedId(string prefix, OrganisationId owner, string externalId, CancellationToken cancellation);
 }

@@ -9,20 +9,20 @@ public interface IInstallation : IGrainWithStringKey
     /// public, the last position is that of the last public change, so that other activity stays hidden.
     /// </summary>
     [Alias("reached")]
-    Task<bool> Reached(Caller by, long position, CancellationToken cancellation);
+    Task<bool> HasReachedPosition(Caller by, long position, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the epoch, which changes only when the database is restored from a backup. Every cursor into the change
     /// log contains it.
     /// </summary>
     [Alias("epoch")]
-    Task<long> Epoch(CancellationToken cancellation);
+    Task<long> GetEpoch(CancellationToken cancellation);
 
     /// <summary>Returns when the database was last restored, or null, without a database query.</summary>
     [Alias("restored-at")]
-    Task<DateTimeOffset?> RestoredAt(CancellationToken cancellation);
+    Task<DateTimeOffset?> GetLastRestoreTime(CancellationToken cancellation);
 
     /// <summary>Confirms that a silo responds, without a database query.</summary>
     [Alias("present")]
-    Task Present(CancellationToken cancellation);
+    Task Ping(CancellationToken cancellation);
 }

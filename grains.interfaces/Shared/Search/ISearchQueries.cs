@@ -12,7 +12,7 @@ public interface ISearchQueries : IGrainWithStringKey
     /// what has no text in it.
     /// </summary>
     [Alias("find")]
-    Task<ImmutableArray<FoundThing>> Find(
+    Task<ImmutableArray<FoundThing>> ListMatches(
         Caller by,
         Selection selection,
         SearchCursor? after,

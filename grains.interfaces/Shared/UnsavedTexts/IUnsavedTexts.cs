@@ -16,7 +16,7 @@ public interface IUnsavedTexts : IGrainWithStringKey
 
     /// <summary>Returns a text with its fields; null if there is none.</summary>
     [Alias("read")]
-    Task<UnsavedText?> Read(Caller by, OrganisationId? organisation, TypedForm of, CancellationToken cancellation);
+    Task<UnsavedText?> GetText(Caller by, OrganisationId? organisation, TypedForm of, CancellationToken cancellation);
 
     /// <summary>
     /// Keeps a text instead of an earlier version of it. Does nothing if a newer version is there, or if the form was
@@ -29,7 +29,7 @@ public interface IUnsavedTexts : IGrainWithStringKey
     /// </param>
     /// <returns>True if this version is kept; false if a newer one is, or if the form was sent.</returns>
     [Alias("keep")]
-    Task<bool> Keep(
+    Task<bool> StoreText(
         Caller by,
         OrganisationId? organisation,
         UnsavedText text,
@@ -46,7 +46,7 @@ public interface IUnsavedTexts : IGrainWithStringKey
     /// </param>
     /// <param name="why">What became of it.</param>
     [Alias("end")]
-    Task End(
+    Task DeleteText(
         Caller by,
         OrganisationId? organisation,
         TypedForm of,
@@ -63,7 +63,7 @@ public interface IUnsavedTexts : IGrainWithStringKey
     /// The number of the page that shows it, where more may have been typed; null if none does.
     /// </param>
     [Alias("move-to-bin")]
-    Task MoveToBin(
+    Task MoveTextToBin(
         Caller by,
         OrganisationId? organisation,
         TypedForm of,
@@ -73,5 +73,5 @@ public interface IUnsavedTexts : IGrainWithStringKey
 
     /// <summary>Brings a text back from the bin, and returns it; null if it is gone.</summary>
     [Alias("restore")]
-    Task<UnsavedText?> Restore(Caller by, OrganisationId? organisation, TypedForm of, CancellationToken cancellation);
+    Task<UnsavedText?> RestoreText(Caller by, OrganisationId? organisation, TypedForm of, CancellationToken cancellation);
 }

@@ -4,8 +4,8 @@ using NetworkBackend.Agendas;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Updates;
-using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Activities;
 
@@ -71,7 +71,7 @@ internal sealed partial record Activity
     public IEnumerable<OrganisationId> PubliclyShownOrganisers =>
         OwnerAndAcceptedCentres.Concat(InvitedMembers.AcceptedIds);
 
-    public Mentions Mentions { get; init; } = Mentions.None;
+    public PartnerConsents Mentions { get; init; } = PartnerConsents.None;
 
     [JsonIgnore]
     public OrganiserList OrganiserList =>
@@ -154,7 +154,7 @@ internal sealed partial record Activity
     public bool AreRegistrantsForgotten { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public DoorLinkKey? DoorLinkKey { get; init; }
+    public CheckInLinkKey? DoorLinkKey { get; init; }
 
     /// <summary>The proposed dates, in chronological order.</summary>
     public ImmutableArray<DateOption> ProposedDates { get; init; } = [];
@@ -259,7 +259,7 @@ internal sealed partial record Activity
         Facts?.Profile.Partners.Any(it => it.Role == PartnerRole.CoOrganiser && by.MayEditFor(it.Id)) == true;
 
     /// <summary>The activity's state as the caller sees it, given their registrations.</summary>
-    public ActivityStanding StatusForCaller(Caller by, IEnumerable<RegistrationId> registrations, DateTimeOffset now)
+    public ActivityAccess StatusForCaller(Caller by, IEnumerable<RegistrationId> registrations, DateTimeOffset now)
     {
         static bool IsParticipant(Registration? registration) =>
             registration?.State is RegistrationState.Registered or RegistrationState.Attended
@@ -593,8 +593,8 @@ internal sealed partial record Activity
                 {
                     Seats = Seats.WithRegistration(seat with { LinksReplacedAt = replaced.At }),
                 },
-            DoorLinkMade made => this with { DoorLinkKey = made.Key },
-            DoorLinkWithdrawn => this with { DoorLinkKey = null },
+            CheckInLinkCreated made => this with { DoorLinkKey = made.Key },
+            CheckInLinkRevoked => this with { DoorLinkKey = null },
             _ => this,
         };
 
@@ -685,10 +685,10 @@ internal sealed record PastFormatChange(ActivityShape To, DateTimeOffset At, str
 /// <param name="HasOtherPlace">The place changed.</param>
 internal sealed record ReshapeEffects(bool IsResumed, bool HasOtherFormat, bool IsMoved, bool HasOtherPlace = false)
 {
-    /// <inheritdoc cref="LastShapeChange.MovesStart"/>
+    /// <inheritdoc cref="LastScheduleChange.MovesStart"/>
     public bool MovesStart { get; init; }
 
-    /// <inheritdoc cref="LastShapeChange.DropsDay"/>
+    /// <inheritdoc cref="LastScheduleChange.DropsDay"/>
     public bool DropsDay { get; init; }
 
     public static ReshapeEffects Of(Activity before, ActivityReshaped change)

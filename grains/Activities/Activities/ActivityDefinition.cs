@@ -5,8 +5,8 @@ using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Audit;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
@@ -30,11 +30,11 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         "registration_notice",
         AttendanceRows.Table,
         "change",
-        Deadlines.Table,
+        DeadlineRows.Table,
         SearchDocument.Table,
         PictureUses.Table,
         FollowUpRows.Table,
-        Mentions.Table,
+        PartnerConsents.Table,
         RemovedNetworks.Table,
     ];
 
@@ -130,8 +130,8 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             ActivityRedacted { Network: { } network } => $"read why the network {network} removed the activity {id}",
             ActivityRedacted => $"erased earlier texts of the activity {id}",
             ActivityMessageSent => $"sent a message to the participants of the activity {id}",
-            DoorLinkMade => $"made a link for the door of the activity {id}",
-            DoorLinkWithdrawn => $"withdrew the link for the door of the activity {id}",
+            CheckInLinkCreated => $"made a link for the door of the activity {id}",
+            CheckInLinkRevoked => $"withdrew the link for the door of the activity {id}",
             PrivateLinkShown shown => $"saw the private link of {shown.Registration} for the activity {id}",
             PrivateLinkReplaced replaced =>
                 $"replaced the private link of {replaced.Registration} for the activity {id}",
@@ -187,8 +187,8 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             OrganiserWithdrew withdrew => applied.After.OrganisersAndInvitees.Append(withdrew.Centre),
             Registered
             or SeatsChanged
-            or DoorLinkMade
-            or DoorLinkWithdrawn
+            or CheckInLinkCreated
+            or CheckInLinkRevoked
             or PrivateLinkShown
             or PrivateLinkReplaced => applied.After.OwnerAndAcceptedCentres,
             ParticipantsNotified or ParticipantContacted or CallUndone or RepeatsConverted => applied
@@ -222,7 +222,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
                 SearchDocumentOf(applied.Before),
                 SearchDocumentOf(applied.After)
             ),
-            .. Deadlines.RowsForChange(
+            .. DeadlineRows.RowsForChange(
                 $"activity/a:{applied.Id}",
                 applied.Before.NextAutomaticChangeAt,
                 applied.After.NextAutomaticChangeAt

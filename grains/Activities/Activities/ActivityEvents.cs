@@ -35,8 +35,8 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(RegistrantsForgotten), "activity.registrants_forgotten")]
 [JsonDerivedType(typeof(ActivityRedacted), "activity.redacted")]
 [JsonDerivedType(typeof(ActivityMessageSent), "activity.message_sent")]
-[JsonDerivedType(typeof(DoorLinkMade), "activity.door_link_made")]
-[JsonDerivedType(typeof(DoorLinkWithdrawn), "activity.door_link_withdrawn")]
+[JsonDerivedType(typeof(CheckInLinkCreated), "activity.door_link_made")]
+[JsonDerivedType(typeof(CheckInLinkRevoked), "activity.door_link_withdrawn")]
 [JsonDerivedType(typeof(PrivateLinkShown), "activity.private_link_shown")]
 [JsonDerivedType(typeof(PrivateLinkReplaced), "activity.private_link_replaced")]
 [JsonDerivedType(typeof(ScheduleChanged), "activity.schedule_changed")]
@@ -348,7 +348,7 @@ internal sealed record SeatsChanged(ImmutableArray<SeatChange> Changes) : Activi
 {
     /// <summary>The door link with which somebody did it; null for everybody else.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public DoorLinkKey? Door { get; init; }
+    public CheckInLinkKey? Door { get; init; }
 
     /// <summary>True if the change needs no notification: an e-mail has stated it, or none would arrive.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -389,10 +389,10 @@ internal sealed record ActivityMessageSent(string TextHash, DateTimeOffset At) :
 }
 
 /// <summary>An organiser made a door link. It replaces the one before.</summary>
-internal sealed record DoorLinkMade(DoorLinkKey Key) : ActivityEvent;
+internal sealed record CheckInLinkCreated(CheckInLinkKey Key) : ActivityEvent;
 
 /// <summary>The door link was withdrawn.</summary>
-internal sealed record DoorLinkWithdrawn : ActivityEvent;
+internal sealed record CheckInLinkRevoked : ActivityEvent;
 
 /// <summary>
 /// An organiser saw a participant's private link. It changes nothing, but what is done with the link looks like the

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using NetworkBackend.Shared.Exports;
+using NetworkBackend.Formats.DocumentWriters;
 
 namespace NetworkBackend.Activities;
 

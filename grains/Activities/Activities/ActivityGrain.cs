@@ -1,8 +1,8 @@
 using NetworkBackend.Activities.Actions;
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
 using NetworkBackend.Centres;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Removals;
 using Orleans.Concurrency;
 
@@ -74,7 +74,7 @@ internal sealed partial class ActivityGrain(
             ? ImmutableDictionary<string, StoredText>.Empty
             : await store.ReadTexts(Journal.Stream, hashes, cancellation);
         var view = ActivityViews.Of(Id, activity, await LoadReasonText(activity, cancellation), by);
-        var shapes = activity.FormatChanges.Select(shape => new PastShape(
+        var shapes = activity.FormatChanges.Select(shape => new PastScheduleChange(
             shape.To,
             shape.At,
             reasons.GetValueOrDefault(shape.ReasonHash)?.Body
@@ -82,7 +82,7 @@ internal sealed partial class ActivityGrain(
         return new ActivityAccount(view, [.. shapes]);
     }
 
-    public async Task<Outcome<ActivityStanding>> GetStatusForCaller(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<ActivityAccess>> GetAccess(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();
@@ -120,7 +120,7 @@ internal sealed partial class ActivityGrain(
     /// Also releases the seats of people who were erased since the last call: their erasure sets a deadline of the
     /// activity.
     /// </summary>
-    async Task IActsWhenDue.RunDueWork(CancellationToken cancellation)
+    async Task IHasDeadlines.RunDueWork(CancellationToken cancellation)
     {
         await RunDueWork(cancellation);
         if (!await registrants.HasUnreleasedErasure(Journal.Stream, cancellation))

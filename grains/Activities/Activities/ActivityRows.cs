@@ -1,8 +1,8 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Activities;
 

@@ -94,7 +94,7 @@ internal static class ActivityViews
                 : null,
         };
 
-    private static LastShapeChange? LastShapeChangeOf(Activity activity)
+    private static LastScheduleChange? LastShapeChangeOf(Activity activity)
     {
         if (activity is not { LastFormatChangeEffects: { } effects, FormatChanges: [.., var last] })
         {

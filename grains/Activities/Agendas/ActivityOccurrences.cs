@@ -1,9 +1,10 @@
 using System.Globalization;
 using NetworkBackend.Activities;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Updates;
 using NetworkBackend.Weekly;
 

@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
 
 namespace NetworkBackend.Agendas;

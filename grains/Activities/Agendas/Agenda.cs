@@ -1,4 +1,5 @@
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Agendas;
 

@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Calendars;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Agendas;
@@ -16,7 +16,7 @@ internal sealed class AgendaQueries(
 {
     private const int ActivitiesAtOnce = 200;
 
-    public async Task<AgendaPage> Read(
+    public async Task<AgendaPage> ListOccurrences(
         AgendaSelection selection,
         AgendaCursor? after,
         int limit,
@@ -27,14 +27,14 @@ internal sealed class AgendaQueries(
         return page with { Items = await rows.WithCurrentSeats(page.Items, cancellation) };
     }
 
-    public async Task<AgendaPage> Held(
+    public async Task<AgendaPage> ListHeldActivities(
         AgendaSelection selection,
         AgendaCursor? before,
         int limit,
         CancellationToken cancellation
     ) => (await selector.Select(selection, cancellation)).HeldActivitiesPage(before, limit);
 
-    public async Task<ImmutableArray<Occurrence>> InHouse(
+    public async Task<ImmutableArray<Occurrence>> ListAtVenue(
         OrganisationId centre,
         DateOnly from,
         DateOnly until,
@@ -54,19 +54,19 @@ internal sealed class AgendaQueries(
         return await rows.WithCurrentSeats([.. occurrences], cancellation);
     }
 
-    public async Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation) =>
+    public async Task<Outcome<ImmutableArray<Occurrence>>> ListActivityOccurrences(ActivityId id, CancellationToken cancellation) =>
         await (await GrainFactory.Activity(id).Get(Caller.Public, cancellation)).Then(async it =>
             ActivityOccurrences
                 .Of((await copy.CurrentDirectory(cancellation)).ResolvePlace(it), clock.GetUtcNow())
                 .ToImmutableArray()
         );
 
-    public async Task<ImmutableArray<Occurrence>> FormerDays(
+    public async Task<ImmutableArray<Occurrence>> ListFormerDays(
         AgendaSelection selection,
         CancellationToken cancellation
     ) => (await selector.Select(selection, cancellation)).FormerDays();
 
-    public async Task<Outcome<ImmutableArray<Occurrence>>> CalendarOfActivity(
+    public async Task<Outcome<ImmutableArray<Occurrence>>> ListActivityCalendarOccurrences(
         ActivityId id,
         CancellationToken cancellation
     )
@@ -83,7 +83,7 @@ internal sealed class AgendaQueries(
         return ActivityOccurrences.Of(activity, now).Concat(formerDays).ToImmutableArray();
     }
 
-    public async Task<ImmutableArray<Occurrence>> InDoubt(
+    public async Task<ImmutableArray<Occurrence>> ListUncertainOccurrences(
         ImmutableArray<ActivityView> activities,
         CancellationToken cancellation
     )
@@ -101,7 +101,7 @@ internal sealed class AgendaQueries(
         return [.. expected.SelectMany(it => ActivityOccurrences.DaysInDoubt(sources.ResolvePlace(it), now))];
     }
 
-    public async Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation)
+    public async Task<ImmutableArray<OfferingCalendar>> GetOfferingCalendar(OrganisationId centre, CancellationToken cancellation)
     {
         var sources = await copy.CurrentDirectory(cancellation);
         var now = clock.GetUtcNow();
@@ -115,7 +115,7 @@ internal sealed class AgendaQueries(
         ];
     }
 
-    public async Task<Outcome<OfferingCalendar>> Calendar(OfferingId id, CancellationToken cancellation) =>
+    public async Task<Outcome<OfferingCalendar>> GetOfferingCalendar(OfferingId id, CancellationToken cancellation) =>
         await (await GrainFactory.Offering(id).Get(Caller.Public, cancellation)).Then(async offering =>
         {
             var sources = await copy.CurrentDirectory(cancellation);
@@ -126,14 +126,14 @@ internal sealed class AgendaQueries(
             );
         });
 
-    public async Task<PlaceDoubt> CheckPlace(Location location, string? place, CancellationToken cancellation)
+    public async Task<PlaceDoubt> GetPlaceWarning(Location location, string? place, CancellationToken cancellation)
     {
         var venues = (await copy.CurrentDirectory(cancellation)).Venues;
         var centreWithHours = location.Centre is { } centre ? venues.FindCentre(centre) : null;
         return ActivityPlace.PlaceWarningFor(location, place, centreWithHours);
     }
 
-    public async Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation)
+    public async Task<UnclearItems> ListUnclearItems(Caller by, OrganisationId centre, CancellationToken cancellation)
     {
         if (!by.MayReadFor(centre))
         {
@@ -170,7 +170,7 @@ internal sealed class AgendaQueries(
         };
     }
 
-    public async Task<ImmutableArray<AffectedActivity>> AffectedBy(
+    public async Task<ImmutableArray<AffectedActivity>> PreviewAffectedActivities(
         Caller by,
         PlannedChange planned,
         CancellationToken cancellation

@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Centres;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 
 namespace NetworkBackend.Agendas;
 

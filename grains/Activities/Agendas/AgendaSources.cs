@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 
 namespace NetworkBackend.Agendas;
 

@@ -1,5 +1,5 @@
 using NetworkBackend.Changes;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 
 namespace NetworkBackend.Agendas;
 

@@ -1,5 +1,6 @@
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
 
 namespace NetworkBackend.Agendas;

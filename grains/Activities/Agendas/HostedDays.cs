@@ -1,5 +1,6 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;

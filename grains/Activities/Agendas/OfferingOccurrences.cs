@@ -1,7 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
 using NetworkBackend.Weekly;
 

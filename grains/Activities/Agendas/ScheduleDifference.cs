@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Agendas;
 

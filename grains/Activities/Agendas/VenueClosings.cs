@@ -1,5 +1,5 @@
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.OpeningHours;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;

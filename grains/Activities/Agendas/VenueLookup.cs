@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 
 namespace NetworkBackend.Agendas;
 

@@ -1,5 +1,6 @@
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.OpeningHours;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Agendas;

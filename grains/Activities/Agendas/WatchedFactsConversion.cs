@@ -1,6 +1,6 @@
 using NetworkBackend.Centres;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;

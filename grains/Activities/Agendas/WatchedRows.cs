@@ -1,7 +1,7 @@
 using System.Text.Json;
 using NetworkBackend.Activities;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Agendas;
 
@@ -18,7 +18,7 @@ internal sealed record PropagatedSnapshot(
     string? PendingFactsJson = null
 );
 
-/// <summary>What <see cref="HouseWatchGrain"/> reads and writes. Null instead of ids means all.</summary>
+/// <summary>What <see cref="VenueChangeRelayGrain"/> reads and writes. Null instead of ids means all.</summary>
 internal sealed class WatchedRows(IReadModel readModel, IEventStore store, AgendaRows agenda, TimeProvider clock)
     : ISingleton
 {

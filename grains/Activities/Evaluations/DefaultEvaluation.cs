@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 
 namespace NetworkBackend.Evaluations;
 

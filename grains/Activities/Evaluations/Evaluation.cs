@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Ids;
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Evaluations;
 
@@ -36,7 +36,7 @@ internal sealed record Evaluation
     [JsonIgnore]
     public DateTimeOffset? ClosingDueAt => Version == 0 || IsClosed ? null : Until;
 
-    public bool IsOpen(ActivityStanding standing, DateTimeOffset now) =>
+    public bool IsOpen(ActivityAccess standing, DateTimeOffset now) =>
         Version > 0 && !IsClosed && now < Until && standing.HasBegun;
 
     /// <summary>Creates or replaces the questions.</summary>
@@ -45,7 +45,7 @@ internal sealed record Evaluation
     /// <param name="plan">The questions and their settings.</param>
     /// <param name="language">The language of the common questions.</param>
     public Decision<EvaluationEvent> SetQuestions(
-        ActivityStanding standing,
+        ActivityAccess standing,
         int basedOn,
         EvaluationPlan plan,
         string language,
@@ -85,7 +85,7 @@ internal sealed record Evaluation
             : new EvaluationPlanned(questions, until!.Value, plan.HiddenBelow, standing.IsListed);
     }
 
-    private Refusal? CheckCanSetQuestions(ActivityStanding standing, int basedOn) =>
+    private Refusal? CheckCanSetQuestions(ActivityAccess standing, int basedOn) =>
         standing switch
         {
             { NotArranging: { } refusal } => refusal,
@@ -101,7 +101,7 @@ internal sealed record Evaluation
         return valid.IsEmpty || hasInvalidQuestion || hasDuplicateKey ? EvaluationRefusals.NotQuestions : null;
     }
 
-    private static Refusal? CheckAnonymityThreshold(ActivityStanding standing, int hiddenBelow) =>
+    private static Refusal? CheckAnonymityThreshold(ActivityAccess standing, int hiddenBelow) =>
         hiddenBelow switch
         {
             < 3 or > 100 => EvaluationRefusals.OutOfReach,
@@ -111,7 +111,7 @@ internal sealed record Evaluation
 
     /// <summary>Opens the usual evaluation, unless the organisers have one.</summary>
     public Decision<EvaluationEvent> OpenDefaultEvaluation(
-        ActivityStanding standing,
+        ActivityAccess standing,
         ActivityView activity,
         DateTimeOffset now
     ) =>
@@ -127,7 +127,7 @@ internal sealed record Evaluation
     /// <param name="reason">Why, for the audit log.</param>
     /// <param name="replacement">The hash of what is left of the answer; null if nothing is.</param>
     public Decision<EvaluationEvent> RedactAnswers(
-        ActivityStanding standing,
+        ActivityAccess standing,
         ImmutableArray<string>? hashes,
         string reason,
         string? replacement = null
@@ -149,7 +149,7 @@ internal sealed record Evaluation
         };
     }
 
-    public Decision<EvaluationEvent> IssueAnswerCodes(ActivityStanding standing, int count) =>
+    public Decision<EvaluationEvent> IssueAnswerCodes(ActivityAccess standing, int count) =>
         standing switch
         {
             { NotArranging: { } refusal } => refusal,
@@ -161,7 +161,7 @@ internal sealed record Evaluation
     /// <summary>Records an answer. The transaction checks that the same participant has not answered before.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     public Decision<EvaluationEvent> RecordAnswers(
-        ActivityStanding standing,
+        ActivityAccess standing,
         EvaluationAnswerContext context,
         ImmutableArray<GivenAnswer> answers,
         DateTimeOffset now
@@ -181,7 +181,7 @@ internal sealed record Evaluation
             _ => new EvaluationAnswered([.. answers.OrderBy(it => it.Key, StringComparer.Ordinal)]),
         };
 
-    public Decision<EvaluationEvent> Close(ActivityStanding standing) =>
+    public Decision<EvaluationEvent> Close(ActivityAccess standing) =>
         standing switch
         {
             { NotArranging: { } refusal } => refusal,
@@ -191,17 +191,17 @@ internal sealed record Evaluation
         };
 
     /// <summary>Closes the evaluation automatically when its time has passed.</summary>
-    public Decision<EvaluationEvent> CloseIfDue(ActivityStanding standing, DateTimeOffset now) =>
+    public Decision<EvaluationEvent> CloseIfDue(ActivityAccess standing, DateTimeOffset now) =>
         ClosingDueAt <= now ? CreateClosedEvent(standing) : Decision.AlreadySo;
 
     /// <summary>
     /// The minimum number of answers. A service can have asked for the activity after the questions were written.
     /// </summary>
-    public int MinimumAnswersToShowResults(ActivityStanding standing) =>
+    public int MinimumAnswersToShowResults(ActivityAccess standing) =>
         standing.IsCommissioned && !IsClosed ? Math.Max(HiddenBelow, MinThresholdForService) : HiddenBelow;
 
     /// <summary>Why the caller cannot see the results; null if they can.</summary>
-    public Refusal? CheckResultsVisible(ActivityStanding standing) =>
+    public Refusal? CheckResultsVisible(ActivityAccess standing) =>
         IsClosed && (standing.IsOrganiser || standing.IsReported) ? null : EvaluationRefusals.NoResults;
 
     /// <summary>
@@ -259,7 +259,7 @@ internal sealed record Evaluation
     public Evaluation With(ImmutableArray<EvaluationEvent> events) =>
         events.Aggregate(this, (state, change) => state.With(change));
 
-    private EvaluationClosed CreateClosedEvent(ActivityStanding standing)
+    private EvaluationClosed CreateClosedEvent(ActivityAccess standing)
     {
         var threshold = MinimumAnswersToShowResults(standing);
         return new(standing.Dated, standing.IsListed, threshold == HiddenBelow ? null : threshold);

@@ -1,5 +1,5 @@
 using NetworkBackend.Changes;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Evaluations;
 
@@ -12,7 +12,7 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
 
     public Evaluation InitialState => Evaluation.None;
 
-    public ImmutableArray<string> ReadModelTableNames { get; } = ["evaluation_result", "change", Deadlines.Table];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["evaluation_result", "change", DeadlineRows.Table];
 
     public EventTexts TextLocations { get; } = EventTexts.FromJsonPaths("reason");
 
@@ -59,7 +59,7 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
         [
             .. applied.Change is EvaluationClosed closed ? ResultStatements(applied, closed.Dated) : [],
             .. PublicChangeStatements(applied),
-            .. Deadlines.RowsForChange(
+            .. DeadlineRows.RowsForChange(
                 $"evaluation/a:{applied.Id}",
                 applied.Before.ClosingDueAt,
                 applied.After.ClosingDueAt

@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Evaluations;
@@ -18,7 +18,7 @@ internal sealed class EvaluationGrain(
 
     protected override DateTimeOffset? NextDeadline => Committed.ClosingDueAt;
 
-    public Task<Outcome<EvaluationView>> Plan(
+    public Task<Outcome<EvaluationView>> SavePlan(
         Command command,
         int basedOn,
         EvaluationPlan plan,
@@ -44,7 +44,7 @@ internal sealed class EvaluationGrain(
         return evaluation.Version == 0 ? EvaluationRefusals.NotFound : ToView(evaluation, standing.Value);
     }
 
-    public async Task<Outcome<ImmutableArray<string>>> MakeCodes(
+    public async Task<Outcome<ImmutableArray<string>>> CreateCodes(
         Command command,
         int count,
         CancellationToken cancellation
@@ -59,7 +59,7 @@ internal sealed class EvaluationGrain(
         return outcome.Select(_ => tickets.DeriveCodes(Id, command, count));
     }
 
-    public async Task<Outcome<EvaluationView>> Answer(
+    public async Task<Outcome<EvaluationView>> SubmitAnswers(
         Command command,
         string? code,
         ImmutableArray<EvaluationAnswer> answers,
@@ -116,7 +116,7 @@ internal sealed class EvaluationGrain(
             cancellation
         );
 
-    public async Task<Outcome<EvaluationResults>> Results(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<EvaluationResults>> GetResults(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
         var standing = await LoadActivityStatus(by, cancellation);
@@ -134,7 +134,7 @@ internal sealed class EvaluationGrain(
         return await Results(evaluation, standing.Value.IsOrganiser, cancellation);
     }
 
-    public async Task<Outcome<ImmutableArray<string>>> HandOutCodes(
+    public async Task<Outcome<ImmutableArray<string>>> OpenAndCreateCodes(
         Command command,
         int count,
         CancellationToken cancellation
@@ -158,10 +158,10 @@ internal sealed class EvaluationGrain(
         return outcome.Select(_ => tickets.DeriveCodes(Id, command, count));
     }
 
-    public async Task OpenUsual(
+    public async Task OpenWithDefaultPlan(
         Caller by,
         ActivityView activity,
-        ActivityStanding standing,
+        ActivityAccess standing,
         CancellationToken cancellation
     )
     {
@@ -178,7 +178,7 @@ internal sealed class EvaluationGrain(
         }
     }
 
-    public Task<Outcome<EvaluationResults>> Redact(
+    public Task<Outcome<EvaluationResults>> RedactAnswers(
         Command command,
         string? text,
         string reason,
@@ -210,7 +210,7 @@ internal sealed class EvaluationGrain(
         );
     }
 
-    private string? TicketForCodeOrSeat(string? code, ActivityStanding standing)
+    private string? TicketForCodeOrSeat(string? code, ActivityAccess standing)
     {
         if (code is not null)
         {
@@ -222,7 +222,7 @@ internal sealed class EvaluationGrain(
 
     private async Task<Outcome<EvaluationView>> RecordAndView(
         Command command,
-        Func<Evaluation, ActivityStanding, Decision<EvaluationEvent>> decide,
+        Func<Evaluation, ActivityAccess, Decision<EvaluationEvent>> decide,
         AppendExtras extras,
         CancellationToken cancellation
     )
@@ -290,7 +290,7 @@ internal sealed class EvaluationGrain(
             ? ImmutableDictionary<string, StoredText>.Empty
             : await store.ReadTexts(Journal.Stream, hashes, cancellation);
 
-    private EvaluationView ToView(Evaluation evaluation, ActivityStanding standing) =>
+    private EvaluationView ToView(Evaluation evaluation, ActivityAccess standing) =>
         new(
             Id,
             evaluation.Version,
@@ -329,9 +329,9 @@ internal sealed class EvaluationGrain(
         return new(question, tally.Answered, tally.Counts, [.. bodies]);
     }
 
-    private async Task<Outcome<ActivityStanding>> LoadActivityStatus(Caller by, CancellationToken cancellation)
+    private async Task<Outcome<ActivityAccess>> LoadActivityStatus(Caller by, CancellationToken cancellation)
     {
-        var standing = await GrainFactory.Activity(Id).GetStatusForCaller(by, cancellation);
+        var standing = await GrainFactory.Activity(Id).GetAccess(by, cancellation);
         DeactivateSoonIfUnknown();
 
         return standing;

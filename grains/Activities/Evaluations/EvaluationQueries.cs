@@ -9,7 +9,7 @@ namespace NetworkBackend.Evaluations;
 [GrainType("evaluation-queries"), StatelessWorker, Reentrant]
 internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluationQueries
 {
-    public Task<ImmutableArray<ComparedResult>> Compare(
+    public Task<ImmutableArray<ComparedResult>> ListResultsForQuestion(
         ComparisonFilter filter,
         ActivityCursor? before,
         int limit,

@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;

@@ -3,8 +3,8 @@ using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
@@ -32,7 +32,7 @@ internal sealed partial record Offering
     /// <summary>True once everybody could see it, and so subscribe to its calendar.</summary>
     public bool HasBeenPublic { get; init; }
 
-    public Mentions Mentions { get; init; } = Mentions.None;
+    public PartnerConsents Mentions { get; init; } = PartnerConsents.None;
 
     /// <summary>What each program, list or calendar last said about it.</summary>
     public ImmutableArray<SentProgramme> Sent { get; init; } = [];

@@ -1,5 +1,5 @@
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 
 namespace NetworkBackend.Offerings;
 

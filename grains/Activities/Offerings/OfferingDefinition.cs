@@ -3,7 +3,7 @@ using NetworkBackend.Changes;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Offerings;
@@ -20,10 +20,10 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
     public ImmutableArray<string> ReadModelTableNames { get; } =
     [
         "offering_row",
-        Mentions.Table,
+        PartnerConsents.Table,
         "change",
         "member_change",
-        Deadlines.Table,
+        DeadlineRows.Table,
         SearchDocument.Table,
         RemovedNetworks.Table,
     ];
@@ -92,7 +92,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
                 SearchDocumentOf(applied.Before),
                 SearchDocumentOf(after)
             ),
-            .. Deadlines.RowsForChange(
+            .. DeadlineRows.RowsForChange(
                 $"offering/v:{id}",
                 applied.Before.Facts?.NextExpiryTime,
                 after.Facts!.NextExpiryTime

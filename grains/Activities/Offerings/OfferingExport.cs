@@ -1,5 +1,5 @@
 using NetworkBackend.Changes;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Offerings;
 

@@ -25,7 +25,7 @@ internal sealed partial class OfferingGrain
             );
     }
 
-    public async Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation)
+    public async Task<Refusal?> AcknowledgeNetworkRemoval(Command command, NetworkId network, CancellationToken cancellation)
     {
         var outcome = await Record(
             command,

@@ -1,8 +1,9 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
@@ -44,7 +45,7 @@ internal sealed partial class OfferingGrain(
         );
     }
 
-    public async Task<Outcome<OfferingView>> Change(
+    public async Task<Outcome<OfferingView>> Edit(
         Command command,
         OfferingFacts facts,
         CancellationToken cancellation
@@ -84,7 +85,7 @@ internal sealed partial class OfferingGrain(
         );
     }
 
-    public async Task<Outcome<OfferingView>> ChangeSeries(
+    public async Task<Outcome<OfferingView>> EditSeries(
         Command command,
         OfferingFacts facts,
         CancellationToken cancellation
@@ -96,10 +97,10 @@ internal sealed partial class OfferingGrain(
         }
 
         var times = facts.Times with { Exceptions = storedFacts.Times.Exceptions };
-        return await Change(command, facts with { Times = times }, cancellation);
+        return await Edit(command, facts with { Times = times }, cancellation);
     }
 
-    public async Task<Outcome<OfferingView>> ChangeAndPublish(
+    public async Task<Outcome<OfferingView>> EditAndPublish(
         Command command,
         OfferingFacts facts,
         CancellationToken cancellation
@@ -175,7 +176,7 @@ internal sealed partial class OfferingGrain(
         return await ChangeDate(command, facts.Times.ExceptionAddingTime(date, time), cancellation);
     }
 
-    public async Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation)
+    public async Task<Outcome<OfferingView>> SetState(Command command, OfferingState to, CancellationToken cancellation)
     {
         var publishes = to == OfferingState.Published && Committed.Facts is not null;
         if (publishes && Offering.CheckOwnerIsActiveCentre(await LoadOwnerContext(cancellation)) is { } refusal)
@@ -212,7 +213,7 @@ internal sealed partial class OfferingGrain(
         );
     }
 
-    public async Task<Outcome<OfferingView>> WriteNote(Command command, DateNote note, CancellationToken cancellation)
+    public async Task<Outcome<OfferingView>> SetDateNote(Command command, DateNote note, CancellationToken cancellation)
     {
         if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
         {
@@ -233,11 +234,11 @@ internal sealed partial class OfferingGrain(
         var times = request.Times.Aggregate(facts.Times, (week, time) =>
             week.WithTimeCancelled(time.Day, time.Starts, request.IsCancelled, request.Reason)
         );
-        var changed = await Change(command, facts with { Times = times }, cancellation);
+        var changed = await Edit(command, facts with { Times = times }, cancellation);
         return changed.Refusal;
     }
 
-    public async Task<Outcome<OfferingView>> GoOn(
+    public async Task<Outcome<OfferingView>> ExemptFromClosing(
         Command command,
         ImmutableArray<DateOnly> days,
         bool goesOn,
@@ -253,17 +254,17 @@ internal sealed partial class OfferingGrain(
         {
             Times = days.Aggregate(facts.Times, (times, day) => times.OverruleClosing(day, goesOn)),
         };
-        return await Change(command, changed, cancellation);
+        return await Edit(command, changed, cancellation);
     }
 
-    public async Task<Outcome<OfferingView>> Count(
+    public async Task<Outcome<OfferingView>> RecordHeadCount(
         Command command,
         DateOnly date,
         int? people,
         CancellationToken cancellation
     ) => await RecordAndView(command, it => it.Count(command.By, date, people, Today), cancellation);
 
-    public Task<Outcome<OfferingView>> CountDays(
+    public Task<Outcome<OfferingView>> RecordHeadCounts(
         Command command,
         ImmutableArray<OfferingCountChange> counts,
         CancellationToken cancellation
@@ -286,7 +287,7 @@ internal sealed partial class OfferingGrain(
         );
     }
 
-    public async Task<Outcome<OfferingView>> Check(Command command, CancellationToken cancellation) =>
+    public async Task<Outcome<OfferingView>> ConfirmUpToDate(Command command, CancellationToken cancellation) =>
         await RecordAndView(command, it => it.MarkAsStillCurrent(command.By, Today), cancellation);
 
     public async Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation)
@@ -303,10 +304,10 @@ internal sealed partial class OfferingGrain(
         return isVisible ? await LoadView(current, by, cancellation) : OfferingRefusals.NotFound;
     }
 
-    public async Task<OrganisationId?> FindCentreIfEnded(CancellationToken cancellation) =>
+    public async Task<OrganisationId?> GetCentreIfEnded(CancellationToken cancellation) =>
         (await LoadCurrent(cancellation))?.State is { IsEndPublic: true } offering ? offering.Owner : null;
 
-    public async Task<PastDateChanges> ComparePastDates(Caller by, DateOnly first, CancellationToken cancellation)
+    public async Task<PastDateChanges> GetPastDateChanges(Caller by, DateOnly first, CancellationToken cancellation)
     {
         var offering = (await LoadCurrent(cancellation))?.State;
         if (offering is null || !by.MayReadFor(offering.Owner) || Oslo.DayOf(offering.Changed) < first)
@@ -339,7 +340,7 @@ internal sealed partial class OfferingGrain(
         return outcome.Select(_ => agrees);
     }
 
-    public async Task Follow(Command command, WatchedChange change, CancellationToken cancellation)
+    public async Task ApplyVenueChange(Command command, WatchedChange change, CancellationToken cancellation)
     {
         if (
             change is not { Before: { } before, After: { } after }
@@ -366,7 +367,7 @@ internal sealed partial class OfferingGrain(
     protected override void OnRecorded(AppendExtras extras)
     {
         base.OnRecorded(extras);
-        GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
+        GrainFactory.VenueChangeRelay.TriggerPoll(CancellationToken.None).Ignore();
     }
 
     /// <summary>Forgets days that differed long ago, with their reasons.</summary>

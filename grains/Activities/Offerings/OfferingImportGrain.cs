@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Offerings;
 
@@ -21,7 +21,7 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
     private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
 
     /// <remarks>Cannot be cancelled: a browser that leaves must not leave half a list behind.</remarks>
-    public async Task<ImmutableArray<Refusal?>> Import(
+    public async Task<ImmutableArray<Refusal?>> ImportOfferings(
         Command command,
         ImmutableArray<ListEntry> list,
         CancellationToken cancellation
@@ -37,7 +37,7 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
         );
     }
 
-    public async Task<Outcome<OfferingView>> Add(
+    public async Task<Outcome<OfferingView>> AddOffering(
         Command command,
         ListedOffering offering,
         bool publish,
@@ -52,7 +52,7 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
             : await GrainFactory.Offering(id).Create(command, CentreId, facts, publish, CancellationToken.None);
     }
 
-    public Task<ImmutableArray<Outcome<ProgrammeComparison>>> Compare(
+    public Task<ImmutableArray<Outcome<ProgrammeComparison>>> PreviewImport(
         Caller by,
         ImmutableArray<ListEntry> list,
         CancellationToken cancellation
@@ -61,10 +61,10 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
         Reconciliation fromList = new(CentreId, ProgrammeSender.List);
         return ForEachInBatches(list, entry =>
             entry.Group is { } group
-                ? GrainFactory.Offering(new OfferingId(entry.Id)).CompareWithWanted(by, fromList, group, cancellation)
+                ? GrainFactory.Offering(new OfferingId(entry.Id)).PreviewReconciliation(by, fromList, group, cancellation)
                 : GrainFactory
                     .Activity(new ActivityId(entry.Id))
-                    .CompareWithWanted(by, fromList, entry.Activity!, cancellation)
+                    .PreviewReconciliation(by, fromList, entry.Activity!, cancellation)
         );
     }
 

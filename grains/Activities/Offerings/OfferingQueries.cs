@@ -1,6 +1,7 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Offerings;
@@ -28,7 +29,7 @@ internal sealed class OfferingQueries(
     /// <remarks>
     /// The whole country has a few thousand, so they are checked one by one, by the same rule as in the agenda.
     /// </remarks>
-    public async Task<ImmutableArray<OfferingView>> Select(
+    public async Task<ImmutableArray<OfferingView>> ListBySelection(
         Caller by,
         Selection selection,
         bool withFigures,
@@ -72,7 +73,7 @@ internal sealed class OfferingQueries(
         return await WithTextsAndCounts(found, by, cancellation);
     }
 
-    public async Task<OfferingDays> DaysOf(
+    public async Task<OfferingDays> ListWithDates(
         Caller by,
         OrganisationId centre,
         DateTimeOffset from,

@@ -20,7 +20,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
         return
         [
             .. RemovedNetworks.NewRemovals(before.RemovedFrom, after.RemovedFrom),
-            .. Mentions.RemovalsBetween(before.Mentions, after.Mentions),
+            .. PartnerConsents.RemovalsBetween(before.Mentions, after.Mentions),
             .. Removal.RemovalsAndReversalsBetween(EndRemovals(before), EndRemovals(after)),
             .. Removal.ForFlagChange(Paused, before.State == OfferingState.Paused, after.State == OfferingState.Paused),
             .. Removal.RemovalsAndReversalsBetween(MembersOnlyRemovals(before), MembersOnlyRemovals(after)),
@@ -41,7 +41,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
                 context.Now
             ),
             Ended => state.ChangeState(Caller.System, OfferingState.Ended, context.Now),
-            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
+            PartnerConsents.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
                 new OfferingHostAnswered(new OrganisationId(removal.AffectedIdsOrDates), Agrees: false, context.Now),
             Paused => state.ChangeState(Caller.System, OfferingState.Paused, context.Now),
             MembersOnly => Write(facts with { MembersOf = [.. removal.SubjectParts.Select(it => new NetworkId(it))] }),

@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Places;
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using NetworkBackend.Weekly;
 

@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Selections;
 
 namespace NetworkBackend.SiteSearch;

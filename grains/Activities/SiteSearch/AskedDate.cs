@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Sources.Reading.Dates;
+using NetworkBackend.Formats.FeedParsing.Reading.Dates;
 
 namespace NetworkBackend.SiteSearch;
 

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Places;
-using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.SiteSearch;
 

@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.WordForms;
 using NetworkBackend.Places;
-using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.SiteSearch;
 

@@ -1,8 +1,9 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Places;
 using NetworkBackend.Search;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.SiteSearch;

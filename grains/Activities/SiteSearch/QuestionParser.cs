@@ -1,4 +1,4 @@
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
 using NetworkBackend.Shared.Search;
 

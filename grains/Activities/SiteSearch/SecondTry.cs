@@ -1,8 +1,8 @@
 using System.Collections.Frozen;
-using NetworkBackend.OpenDoors.HelpWords;
+using NetworkBackend.CrisisHelp;
+using NetworkBackend.Formats.WordForms;
 using NetworkBackend.Places;
 using NetworkBackend.Shared.Search;
-using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.SiteSearch;
 

@@ -1,6 +1,6 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Places;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Search;
 using Orleans.Concurrency;
 
@@ -21,7 +21,7 @@ internal sealed class SiteSearchQueries(
     SiteAnswerBuilder answers
 ) : Grain, ISiteSearchQueries
 {
-    public async Task<SiteAnswer> Answer(SiteQuestion question, CancellationToken cancellation)
+    public async Task<SiteAnswer> GetResults(SiteQuestion question, CancellationToken cancellation)
     {
         var sources = await agenda.CurrentDirectory(cancellation);
         var scope = await SearchScope.Load(index, readModel, [new Clause.Term(SearchLabelTerms.Public)], cancellation);

@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.WordForms;
 using NetworkBackend.Shared.Search;
-using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.SiteSearch;
 
@@ -38,7 +38,7 @@ internal sealed class TitleVocabulary(IReadModel readModel, IGrainFactory grains
     public async Task<ImmutableArray<string>> ReadWords(CancellationToken cancellation)
     {
         // The position is read first: titles that are newer than it are merely read once more.
-        var position = await grains.ChangeQueries.Last(cancellation);
+        var position = await grains.ChangeQueries.GetLastPosition(cancellation);
         await _renewing.WaitAsync(cancellation);
         try
         {

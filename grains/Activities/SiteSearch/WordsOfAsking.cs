@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
+using NetworkBackend.Formats.WordForms;
 using NetworkBackend.Places;
-using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.SiteSearch;
 

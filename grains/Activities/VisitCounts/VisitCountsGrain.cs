@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.VisitCounts;
 
@@ -13,7 +13,7 @@ internal sealed class VisitCountsGrain(
 {
     private OrganisationId Id => new(IdText);
 
-    public async Task<Outcome<VisitYear>> Count(
+    public async Task<Outcome<VisitYear>> RecordCounts(
         Command command,
         ImmutableArray<VisitCountChange> changes,
         CancellationToken cancellation
@@ -40,7 +40,7 @@ internal sealed class VisitCountsGrain(
 
     private async Task<VisitContext> LoadContext(Caller by, CancellationToken cancellation)
     {
-        var isCentre = Exists || (await GrainFactory.CentreQueries.Missing([Id], cancellation)).IsEmpty;
+        var isCentre = Exists || (await GrainFactory.CentreQueries.ListUnknownIds([Id], cancellation)).IsEmpty;
         return new(by, Id, isCentre, Oslo.DayOf(clock.GetUtcNow()));
     }
 }

@@ -1,6 +1,6 @@
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Installations;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Monitoring;
@@ -23,7 +23,7 @@ internal sealed class MaintenanceGrain(
     public async Task<Outcome<bool>> ConfirmClock(Caller by, DateTimeOffset seen, CancellationToken cancellation) =>
         by.IsOperator ? await clockWatch.AcceptOperatorConfirmedTime(seen, cancellation) : StatusRefusals.NotAnOperator;
 
-    public async Task<Refusal?> DeclareBackups(Caller by, bool areElsewhere, CancellationToken cancellation)
+    public async Task<Refusal?> DeclareExternalBackups(Caller by, bool areElsewhere, CancellationToken cancellation)
     {
         if (!by.IsOperator)
         {
@@ -54,7 +54,7 @@ internal sealed class MaintenanceGrain(
         return null;
     }
 
-    public async Task<Refusal?> DeclareWatched(Caller by, CancellationToken cancellation)
+    public async Task<Refusal?> DeclareManualMonitoring(Caller by, CancellationToken cancellation)
     {
         if (!by.IsOperator)
         {
@@ -74,7 +74,7 @@ internal sealed class MaintenanceGrain(
     public async Task RecordUrgentTrouble(CancellationToken cancellation)
     {
         Caller asOperator = new(Person: null, Organisation: null, Role.Operator, Scopes: [], Key: null);
-        var status = await GrainFactory.StatusQueries.Read(asOperator, cancellation);
+        var status = await GrainFactory.StatusQueries.GetStatus(asOperator, cancellation);
         var recorded = await InstallationTimes.Read(readModel, ServerTroubleTasks.UrgentSince, cancellation);
         var now = clock.Now();
         var since = TroubleRules.FindUrgentSince(status.Value!, recorded, now);

@@ -1,6 +1,6 @@
-using NetworkBackend.Attention;
 using NetworkBackend.Hearings;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Notifications;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Removals;
 using Orleans.Concurrency;
 
@@ -23,7 +23,7 @@ internal sealed class StatusQueries(
     HearingLists hearingLists
 ) : Grain, IStatusQueries
 {
-    public async Task<Outcome<InstallationStatus>> Read(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<InstallationStatus>> GetStatus(Caller by, CancellationToken cancellation)
     {
         if (!by.IsOperator)
         {
@@ -33,7 +33,7 @@ internal sealed class StatusQueries(
         return await CollectStatus(cancellation);
     }
 
-    public async Task<ImmutableArray<TroubleKind>> Troubles(CancellationToken cancellation) =>
+    public async Task<ImmutableArray<TroubleKind>> ListTroubles(CancellationToken cancellation) =>
         (await CollectStatus(cancellation)).Troubles;
 
     private async Task<InstallationStatus> CollectStatus(CancellationToken cancellation)
@@ -76,7 +76,7 @@ internal sealed class StatusQueries(
         }
 
         var (hasResponded, failures) = await probes.ProbeWithTimeLimit(
-            GrainFactory.HearingWatch.Failures,
+            GrainFactory.HearingWatch.ListFailures,
             cancellation
         );
         return hasResponded ? failures : [];
@@ -96,7 +96,7 @@ internal sealed class StatusQueries(
     private async Task<(MailState, MailServerTrouble?)> ReadMailerState(CancellationToken cancellation)
     {
         var mailer = GrainFactory.Mailer;
-        if (await mailer.Trouble(cancellation) is { } trouble)
+        if (await mailer.GetServerTrouble(cancellation) is { } trouble)
         {
             return (MailState.Failing, trouble);
         }

@@ -1,5 +1,5 @@
 using System.Collections.Frozen;
-using NetworkBackend.Shared.PersonalData;
+using NetworkBackend.Formats.PersonalDataDetector;
 
 namespace NetworkBackend.PersonalData;
 

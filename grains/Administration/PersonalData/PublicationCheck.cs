@@ -3,7 +3,7 @@ using System.Text;
 using NetworkBackend.Activities;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.PersonalData;
+using NetworkBackend.Formats.PersonalDataDetector;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.PersonalData;
@@ -20,7 +20,7 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
     /// </summary>
     private const int Recent = 100;
 
-    public async Task<ImmutableArray<PublicationFinding>> Find(PublicationTexts texts, CancellationToken cancellation)
+    public async Task<ImmutableArray<PublicationFinding>> ListFindings(PublicationTexts texts, CancellationToken cancellation)
     {
         var secret = HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes($"{texts.Publisher}/publication"));
         var alreadyPublic = texts

@@ -15,7 +15,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
     private OrganisationId? AskedOrganisation =>
         OrganisationId.TryFrom(IdText, out var organisation) ? organisation : null;
 
-    public async Task<Outcome<FoundPeople>> Find(Command command, string words, CancellationToken cancellation)
+    public async Task<Outcome<FoundPeople>> SearchPeople(Command command, string words, CancellationToken cancellation)
     {
         if (RequestLog.CheckIsLeaderOrOperator(command.By, AskedOrganisation) is { } refusal)
         {
@@ -51,7 +51,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         return outcome.Select(_ => result);
     }
 
-    public async Task<Outcome<StoredData>> Show(Command command, DataSubject subject, CancellationToken cancellation)
+    public async Task<Outcome<StoredData>> DiscloseSubjectData(Command command, DataSubject subject, CancellationToken cancellation)
     {
         if (RequestLog.CheckIsLeaderOrOperator(command.By, AskedOrganisation) is { } refusal)
         {
@@ -87,7 +87,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         return outcome.Select(_ => data);
     }
 
-    public async Task<Outcome<DataSubject>> Erase(Command command, DataSubject subject, CancellationToken cancellation)
+    public async Task<Outcome<DataSubject>> EraseSubjectData(Command command, DataSubject subject, CancellationToken cancellation)
     {
         var refusal = RequestLog.CheckIsLeaderOrOperator(command.By, AskedOrganisation)
             ?? await CheckMayEraseLastLeader(command.By, subject.Person, cancellation);
@@ -142,7 +142,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
                 return false;
             }
 
-            await person.Revoke(CommandForStep(command, "role"), organisation, cancellation);
+            await person.RevokeRole(CommandForStep(command, "role"), organisation, cancellation);
         }
 
         return (await person.Erase(CommandForStep(command, "person"), cancellation)).Succeeded;
@@ -169,7 +169,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         foreach (var place in places)
         {
             var activity = await GrainFactory.Activity(place.Activity).Get(by, cancellation);
-            var registration = await GrainFactory.Activity(place.Activity).Registration(by, place.Id, cancellation);
+            var registration = await GrainFactory.Activity(place.Activity).GetRegistration(by, place.Id, cancellation);
 
             // Somebody who takes part may see a registration too, but without the details.
             if (activity.Succeeded && registration is { Succeeded: true, Value.Details: not null })

@@ -1,6 +1,6 @@
-using NetworkBackend.Attention;
+using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Notifications;
 using NetworkBackend.Shared.Removals;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Restores;
 

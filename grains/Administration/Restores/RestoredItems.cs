@@ -1,9 +1,10 @@
 using System.Globalization;
-using NetworkBackend.Attention;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Keys;
+using NetworkBackend.Notifications;
 using NetworkBackend.Offerings;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;

@@ -1,11 +1,11 @@
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
 using NetworkBackend.Files;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Journals;
 using NetworkBackend.Networks;
+using NetworkBackend.Notifications;
 using NetworkBackend.Shared.Removals;
-using NetworkBackend.Shared.Texts;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Restores;
@@ -20,7 +20,7 @@ internal sealed class RestoresGrain(
     TimeProvider clock
 ) : Grain, IRestoresGrain
 {
-    public async Task<ImmutableArray<RestoreNote>> Notes(
+    public async Task<ImmutableArray<RestoreNote>> ListNotes(
         Caller by,
         OrganisationId organisation,
         string language,
@@ -66,7 +66,7 @@ internal sealed class RestoresGrain(
         return [.. notes.OfType<RestoreNote>()];
     }
 
-    public async Task<Refusal?> Answer(
+    public async Task<Refusal?> CompleteTask(
         Caller by,
         OrganisationId organisation,
         string type,
@@ -86,7 +86,7 @@ internal sealed class RestoresGrain(
         return null;
     }
 
-    public async Task<Refusal?> ShowAgain(
+    public async Task<Refusal?> RepublishHiddenPart(
         Command command,
         OrganisationId organisation,
         string id,
@@ -103,7 +103,7 @@ internal sealed class RestoresGrain(
         {
             if (HiddenPartKey.Parse(detail) is { } part && HiddenNoteId(stream, part) == id)
             {
-                return await Item(stream).ShowHiddenPart(command, part.Key, part.Version, correctedText, cancellation);
+                return await Item(stream).RepublishHiddenPart(command, part.Key, part.Version, correctedText, cancellation);
             }
         }
 
@@ -111,7 +111,7 @@ internal sealed class RestoresGrain(
         return CommonRefusals.StaleVersion(0);
     }
 
-    public async Task<ImmutableArray<RepeatedStep>> Repeated(Caller by, string language, CancellationToken cancellation)
+    public async Task<ImmutableArray<RepeatedStep>> ListReplayedSteps(Caller by, string language, CancellationToken cancellation)
     {
         if (!by.IsOperator)
         {
@@ -142,8 +142,8 @@ internal sealed class RestoresGrain(
 
     private static string HiddenNoteId(string stream, HiddenPartKey part) => $"{stream}/{part.TaskDetail}";
 
-    private IErasesAgain Item(string stream) =>
-        GrainFactory.GetGrain<IErasesAgain>(GrainId.Parse(stream, CultureInfo.InvariantCulture));
+    private IReplaysErasures Item(string stream) =>
+        GrainFactory.GetGrain<IReplaysErasures>(GrainId.Parse(stream, CultureInfo.InvariantCulture));
 
     private async Task<ImmutableArray<(string Type, string Stream, string Detail)>> ReadTasks(
         OrganisationId organisation,
@@ -208,13 +208,13 @@ internal sealed class RestoresGrain(
         CancellationToken cancellation
     )
     {
-        if (await Item(stream).FindHiddenPart(key.Key, key.Version, cancellation) is not { } part)
+        if (await Item(stream).GetHiddenPart(key.Key, key.Version, cancellation) is not { } part)
         {
             return null;
         }
 
         var pictures = part.Picture is { } picture
-            ? await GrainFactory.PictureQueries.Find([picture], cancellation)
+            ? await GrainFactory.PictureQueries.ListByIds([picture], cancellation)
             : [];
         var files = part.File is { } file ? await FileTables.Find(readModel, [file], cancellation) : [];
         var isAttachment = part.Picture is not null || part.File is not null;

@@ -1,6 +1,8 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
@@ -15,7 +17,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
 {
     private static readonly string[] updateTexts = ["update.drafted", "update.edited", "update.revised"];
 
-    public Task<ImmutableArray<DifferencePart>> Merge(
+    public Task<ImmutableArray<DifferencePart>> PreviewMerge(
         string before,
         string mine,
         string theirs,
@@ -27,10 +29,10 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
             )
         );
 
-    public Task<ImmutableArray<DifferenceRun>> Compare(string before, string after, CancellationToken cancellation) =>
+    public Task<ImmutableArray<DifferenceRun>> ListDifferences(string before, string after, CancellationToken cancellation) =>
         Task.FromResult(Difference.RunsBetween(before, after));
 
-    public async Task<Authorship?> LastAuthor(Caller by, string concept, string id, CancellationToken cancellation)
+    public async Task<Authorship?> GetLastAuthor(Caller by, string concept, string id, CancellationToken cancellation)
     {
         if (!by.IsOperator && !(by.Organisation is { } ownOrganisation && by.MayEditFor(ownOrganisation)))
         {
@@ -48,7 +50,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         return (await readModel.Query(last, RowExtensions.ReadAuthorship, cancellation)).SingleOrDefault();
     }
 
-    public async Task<Outcome<ImmutableArray<ActivityVersion>>> OfActivity(
+    public async Task<Outcome<ImmutableArray<ActivityVersion>>> ListActivityVersions(
         Caller by,
         ActivityId activity,
         long before,
@@ -56,7 +58,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         CancellationToken cancellation
     )
     {
-        var standing = await GrainFactory.Activity(activity).GetStatusForCaller(by, cancellation);
+        var standing = await GrainFactory.Activity(activity).GetAccess(by, cancellation);
         var refusal = standing.Refusal ?? standing.Value!.NotArranging;
         if (refusal is not null)
         {
@@ -79,7 +81,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         );
     }
 
-    public async Task<Outcome<ImmutableArray<CentreVersion>>> OfCentre(
+    public async Task<Outcome<ImmutableArray<CentreVersion>>> ListCentreVersions(
         Caller by,
         OrganisationId centre,
         long before,
@@ -108,7 +110,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         );
     }
 
-    public async Task<Outcome<ImmutableArray<TextVersion>>> OfDraft(
+    public async Task<Outcome<ImmutableArray<TextVersion>>> ListUpdateVersions(
         Caller by,
         UpdateId update,
         long before,

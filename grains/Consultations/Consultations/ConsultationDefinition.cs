@@ -3,7 +3,7 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Audit;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Consultations;
@@ -29,7 +29,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         "consultation_label",
         "notice",
         "change",
-        Deadlines.Table,
+        DeadlineRows.Table,
         SearchDocument.Table,
         RemovedNetworks.Table,
     ];
@@ -252,7 +252,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                 SearchDocumentOf(applied.Before),
                 SearchDocumentOf(applied.After)
             ),
-            .. Deadlines.RowsForChange(
+            .. DeadlineRows.RowsForChange(
                 $"consultation/h:{applied.Id}",
                 applied.Before.NextDueAt,
                 applied.After.NextDueAt

@@ -1,5 +1,5 @@
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Consultations;
@@ -38,7 +38,7 @@ internal sealed partial class ConsultationGrain(
         return await BuildView(current, by, cancellation);
     }
 
-    public async Task<Outcome<ResponseView>> Response(Caller by, CancellationToken cancellation) =>
+    public async Task<Outcome<ResponseView>> GetResponse(Caller by, CancellationToken cancellation) =>
         CheckCanReadResponse(by) is { } refusal
             ? refusal
             : await views.BuildView(Id, Journal.LastCommit, by, cancellation);

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Consultations;
 

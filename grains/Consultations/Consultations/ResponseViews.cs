@@ -1,5 +1,5 @@
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Exports;
+using NetworkBackend.Formats.DocumentWriters;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Consultations;
 

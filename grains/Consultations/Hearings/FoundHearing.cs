@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.FeedParsing.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading.Characters;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Sources.Fetching;
-using NetworkBackend.Sources.Reading;
-using NetworkBackend.Sources.Reading.Characters;
 
 namespace NetworkBackend.Hearings;
 

@@ -1,5 +1,5 @@
-using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
+using NetworkBackend.Deadlines;
 
 namespace NetworkBackend.Hearings;
 

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Logging;
+using NetworkBackend.Formats.FeedParsing.Reading;
 using NetworkBackend.Sources.Fetching;
-using NetworkBackend.Sources.Reading;
 
 namespace NetworkBackend.Hearings;
 

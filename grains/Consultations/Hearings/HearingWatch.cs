@@ -1,9 +1,10 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Journals;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Hearings;
 
@@ -43,7 +44,7 @@ internal sealed partial class HearingWatch(
 
     protected override bool CallsOtherServers => true;
 
-    public Task<ImmutableArray<HearingFailure>> Failures(CancellationToken cancellation) =>
+    public Task<ImmutableArray<HearingFailure>> ListFailures(CancellationToken cancellation) =>
         Task.FromResult(fetcher.Failures);
 
     /// <summary>Never throws, because the next pass tries again.</summary>
@@ -259,7 +260,7 @@ internal sealed partial class HearingWatch(
 
         var change = dates.ChangeForMovedDates(seenHearing.LastListedDates, Clock.Now());
         Command command = new(Caller.System, $"hearing:{view.Id}:dates:{view.Revision}:{Clock.Now():O}", "");
-        var moved = await GrainFactory.Consultation(view.Id).Change(command, null, change, cancellation);
+        var moved = await GrainFactory.Consultation(view.Id).Edit(command, null, change, cancellation);
         if (moved.Succeeded)
         {
             await seenHearings.Save(seenHearing with { LastListedDates = dates }, cancellation);
@@ -287,7 +288,7 @@ internal sealed partial class HearingWatch(
             return null;
         }
 
-        var coordinators = await GrainFactory.NetworkQueries.Members(
+        var coordinators = await GrainFactory.NetworkQueries.ListMembershipsOfNetwork(
             national.Id,
             new MembershipFilter(MembershipState.Active, "coordinator"),
             null,

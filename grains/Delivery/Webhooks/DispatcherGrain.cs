@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Activities;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Webhooks;
@@ -56,7 +56,7 @@ internal sealed partial class DispatcherGrain(
     {
         try
         {
-            var epoch = await GrainFactory.Installation.Epoch(cancellation);
+            var epoch = await GrainFactory.Installation.GetEpoch(cancellation);
             await CallActivitiesWithChangedRegistrations(cancellation);
             bool isMore;
             do
@@ -100,7 +100,7 @@ internal sealed partial class DispatcherGrain(
     {
         try
         {
-            await GrainFactory.Activity(activity).ReportRegistrationChanges(CancellationToken.None);
+            await GrainFactory.Activity(activity).QueueRegistrationWebhooks(CancellationToken.None);
             await CallDueWebhooks(CancellationToken.None);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
@@ -139,7 +139,7 @@ internal sealed partial class DispatcherGrain(
     {
         try
         {
-            await GrainFactory.Webhook(new(webhook)).Deliver(CancellationToken.None);
+            await GrainFactory.Webhook(new(webhook)).DeliverDueMessages(CancellationToken.None);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

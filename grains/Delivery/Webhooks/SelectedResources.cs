@@ -1,7 +1,7 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Webhooks;
 

@@ -72,7 +72,7 @@ internal sealed partial class WebhookGrain(
         return state.CheckVisible(by) is { } refusal ? refusal : await BuildView(cancellation);
     }
 
-    public async Task<Outcome<WebhookView>> Change(
+    public async Task<Outcome<WebhookView>> Edit(
         Command command,
         WebhookChange change,
         CancellationToken cancellation
@@ -91,7 +91,7 @@ internal sealed partial class WebhookGrain(
         return await RecordAndView(command, it => it.Change(command.By, change), alongside, null, cancellation);
     }
 
-    public Task<Outcome<WebhookView>> Rotate(Command command, TimeSpan overlap, CancellationToken cancellation) =>
+    public Task<Outcome<WebhookView>> RotateSecret(Command command, TimeSpan overlap, CancellationToken cancellation) =>
         RecordAndView(
             command,
             it => it.Rotate(command.By, command.Id, overlap, clock.Now()),
@@ -109,7 +109,7 @@ internal sealed partial class WebhookGrain(
             cancellation
         );
 
-    public async Task<Outcome<DeliveryView>> Test(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<DeliveryView>> SendTestEvent(Caller by, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
         if (Committed.CheckEditor(by) is { } refusal)
@@ -141,7 +141,7 @@ internal sealed partial class WebhookGrain(
                 await PostNotification(notification, isDoubtful: true),
                 cancellation
             );
-            _ = Deliver(CancellationToken.None);
+            _ = DeliverDueMessages(CancellationToken.None);
             return tested;
         }
         finally
@@ -150,7 +150,7 @@ internal sealed partial class WebhookGrain(
         }
     }
 
-    public async Task<Outcome<DeliveryView>> Replay(Caller by, string message, CancellationToken cancellation)
+    public async Task<Outcome<DeliveryView>> ReplayDelivery(Caller by, string message, CancellationToken cancellation)
     {
         if (CheckCanReplay(by) is { } refusal)
         {
@@ -162,28 +162,28 @@ internal sealed partial class WebhookGrain(
             return WebhookRefusals.NoSuchDelivery;
         }
 
-        _ = Deliver(CancellationToken.None);
+        _ = DeliverDueMessages(CancellationToken.None);
         return delivery;
     }
 
-    public async Task<Outcome<WebhookView>> ReplaySince(Caller by, long seq, CancellationToken cancellation)
+    public async Task<Outcome<WebhookView>> ReplayChangesSince(Caller by, long seq, CancellationToken cancellation)
     {
         if (CheckCanReplay(by) is { } refusal)
         {
             return refusal;
         }
 
-        if (seq > await GrainFactory.ChangeQueries.Last(cancellation))
+        if (seq > await GrainFactory.ChangeQueries.GetLastPosition(cancellation))
         {
             return WebhookRefusals.NotReached;
         }
 
         await deliveries.RequestReplay(Id, seq, cancellation);
-        _ = Deliver(CancellationToken.None);
+        _ = DeliverDueMessages(CancellationToken.None);
         return await BuildView(cancellation);
     }
 
-    public async Task<Outcome<ImmutableArray<DeliveryView>>> Deliveries(
+    public async Task<Outcome<ImmutableArray<DeliveryView>>> ListDeliveries(
         Caller by,
         DeliveryState? state,
         DeliveryPlace? after,
@@ -208,7 +208,7 @@ internal sealed partial class WebhookGrain(
     }
 
     /// <summary>Never throws, because the dispatcher tries again.</summary>
-    public async Task Deliver(CancellationToken cancellation)
+    public async Task DeliverDueMessages(CancellationToken cancellation)
     {
         if (_isDelivering)
         {
@@ -269,7 +269,7 @@ internal sealed partial class WebhookGrain(
             await deliveries.PostponeBlockedDeliveries(Id, CancellationToken.None);
             return await deliveries.CreateNextReplayDeliveries(
                 Id,
-                await GrainFactory.Installation.Epoch(CancellationToken.None),
+                await GrainFactory.Installation.GetEpoch(CancellationToken.None),
                 AtOnce,
                 CancellationToken.None
             );

@@ -65,7 +65,7 @@ internal sealed class FileGrain(
         return outcome.Select(_ => Id);
     }
 
-    public async Task<Outcome<FileView>> See(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<FileView>> GetForCaller(Caller by, CancellationToken cancellation)
     {
         if (await LoadCurrent(cancellation) is not { } current)
         {
@@ -78,7 +78,7 @@ internal sealed class FileGrain(
             return found;
         }
 
-        var served = await GrainFactory.FileQueries.Serve(by, Id, found.Value.File.Number, cancellation);
+        var served = await GrainFactory.FileQueries.GetServedFile(by, Id, found.Value.File.Number, cancellation);
         return served?.File.Id == Id ? found : FileRefusals.NotFound;
     }
 

@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -14,7 +14,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
     /// <summary>Not more updates are asked whether the caller may see them, so that one request costs little.</summary>
     private const int MaxUses = 20;
 
-    public Task<ImmutableArray<AttachedFile>> OfOwner(
+    public Task<ImmutableArray<AttachedFile>> ListByOwner(
         OrganisationId owner,
         ImmutableArray<FileId> ids,
         CancellationToken cancellation
@@ -29,7 +29,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
             cancellation
         );
 
-    public async Task<ServedFile?> Serve(Caller by, FileId address, int? number, CancellationToken cancellation)
+    public async Task<ServedFile?> GetServedFile(Caller by, FileId address, int? number, CancellationToken cancellation)
     {
         // The first version can be erased, and people may have the id of a later one.
         var uses = await readModel.Query(
@@ -73,7 +73,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         return wantedUse is null ? null : new(wantedUse.File, newest.File.Number, wantedUse.IsPublic);
     }
 
-    public Task<ImmutableArray<FileProperties>> Properties(
+    public Task<ImmutableArray<FileProperties>> ListProperties(
         ImmutableArray<FileId> ids,
         CancellationToken cancellation
     ) =>
@@ -91,7 +91,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
             cancellation
         );
 
-    public async Task<ImmutableArray<string>> Texts(ImmutableArray<FileId> ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<string>> ListTexts(ImmutableArray<FileId> ids, CancellationToken cancellation)
     {
         var rows = await large.Query(
             Statements.WithInList("SELECT id, body, unsearched FROM file WHERE id IN", ids.Select(it => it.Value)),
@@ -102,7 +102,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         return [.. ids.Select(it => found.GetValueOrDefault(it, ""))];
     }
 
-    public async Task<ImmutableArray<byte>> Part(FileId id, int number, CancellationToken cancellation)
+    public async Task<ImmutableArray<byte>> GetPart(FileId id, int number, CancellationToken cancellation)
     {
         var parts = await large.Query(
             $"SELECT f.secret AS secret, p.content AS content FROM file f JOIN file_part p ON p.upload = f.upload WHERE f.id = {id.Value} AND p.number = {number}",
@@ -112,17 +112,17 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         return parts is [var part] ? ImmutableArray.Create(part) : [];
     }
 
-    public Task Write(FileParts to, int number, ImmutableArray<byte> content, CancellationToken cancellation) =>
+    public Task WriteUploadPart(FileParts to, int number, ImmutableArray<byte> content, CancellationToken cancellation) =>
         store.Write([FileTables.StorePartStatement(to, number, content.AsSpan())], clock.Now(), cancellation);
 
-    public Task<ImmutableArray<byte>> Written(FileParts parts, int number, CancellationToken cancellation) =>
+    public Task<ImmutableArray<byte>> GetUploadPart(FileParts parts, int number, CancellationToken cancellation) =>
         FileTables.ReadPart(large, parts, number, cancellation);
 
-    public async Task<Outcome<FileView>> StoreOnce(Caller by, FileDraft draft, CancellationToken cancellation)
+    public async Task<Outcome<FileView>> CompleteUpload(Caller by, FileDraft draft, CancellationToken cancellation)
     {
         var first = await Store(salt: "");
         var stored = first.Succeeded ? first : await Store(salt: draft.Parts.Upload);
-        await Discard(draft.Parts, CancellationToken.None);
+        await DiscardUpload(draft.Parts, CancellationToken.None);
         return stored;
 
         Task<Outcome<FileView>> Store(string salt)
@@ -136,7 +136,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         }
     }
 
-    public Task Discard(FileParts parts, CancellationToken cancellation) =>
+    public Task DiscardUpload(FileParts parts, CancellationToken cancellation) =>
         store.Write(
             [
                 Statement.Of(

@@ -27,7 +27,7 @@ internal static class Logos
             return false;
         }
 
-        var owner = await grains.Picture(logo).FindOwner(cancellation);
+        var owner = await grains.Picture(logo).GetOwner(cancellation);
         return owner is null || !by.MayEditFor(owner.Value);
     }
 

@@ -9,5 +9,5 @@ internal static class MediaOwners
         CancellationToken cancellation
     ) =>
         (await grains.Centre(owner).Get(cancellation)).Succeeded
-        || !(await grains.NetworkQueries.OpenToNews(owner, cancellation)).IsEmpty;
+        || !(await grains.NetworkQueries.ListOpenForNews(owner, cancellation)).IsEmpty;
 }

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Pictures;
 

@@ -91,7 +91,7 @@ internal sealed class PictureGrain(
         return isOvertaken ? await ViewForRepeatedUpload(command.By, cancellation) : stored;
     }
 
-    public async Task<Outcome<PictureView>> Describe(
+    public async Task<Outcome<PictureView>> SetCaption(
         Command command,
         PictureCaption caption,
         CancellationToken cancellation
@@ -153,7 +153,7 @@ internal sealed class PictureGrain(
         var updates = Committed.IsRemoved ? await PictureUses.UpdatesShowing(readModel, Id, cancellation) : [];
         foreach (var update in updates)
         {
-            if (!await GrainFactory.Update(update).ForgetPicture(Id, cancellation))
+            if (!await GrainFactory.Update(update).RemoveDeletedPicture(Id, cancellation))
             {
                 return false;
             }
@@ -202,7 +202,7 @@ internal sealed class PictureGrain(
         CancellationToken cancellation
     ) => feeds.RecordWithFeedEvents(Id, Journal, command, decide, extras, cancellation);
 
-    public async Task<Outcome<PictureView>> See(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<PictureView>> GetForCaller(Caller by, CancellationToken cancellation)
     {
         var found = await Get(cancellation);
         return !found.Succeeded || by.MayReadFor(found.Value.Owner) || await IsVisibleToCaller(by, cancellation)
@@ -210,7 +210,7 @@ internal sealed class PictureGrain(
             : PictureRefusals.NotFound;
     }
 
-    public async Task<OrganisationId?> FindOwner(CancellationToken cancellation)
+    public async Task<OrganisationId?> GetOwner(CancellationToken cancellation)
     {
         var found = await Get(cancellation);
         return found.Succeeded ? found.Value.Owner : (await FindOwnErasedPhoto(cancellation))?.Owner;
@@ -357,7 +357,7 @@ internal sealed class PictureGrain(
     /// The files can be missing although the picture was never removed: redacting an update erases its pictures too.
     /// </summary>
     private async Task<Outcome<PictureView>> BuildView(Versioned<Picture> current, CancellationToken cancellation) =>
-        await GrainFactory.PictureQueries.Find([Id], cancellation) is [var picture]
+        await GrainFactory.PictureQueries.ListByIds([Id], cancellation) is [var picture]
             ? new PictureView(current.State.Owner!.Value, current.Version, picture)
             : PictureRefusals.NotFound;
 

@@ -12,13 +12,13 @@ internal sealed class PicturePasses(ISealingKey secret) : Grain, IPicturePasses
 {
     private const int SignatureBytes = 16;
 
-    public Task<ImmutableDictionary<PictureId, string>> Issue(
+    public Task<ImmutableDictionary<PictureId, string>> ListPasses(
         KeyId key,
         ImmutableArray<PictureId> pictures,
         CancellationToken cancellation
     ) => Task.FromResult(pictures.Distinct().ToImmutableDictionary(it => it, it => Sign(key, it)));
 
-    public async Task<Caller> Resolve(PictureId picture, string pass, CancellationToken cancellation)
+    public async Task<Caller> GetPassHolder(PictureId picture, string pass, CancellationToken cancellation)
     {
         if (!KeyId.TryFrom(pass.Split('.')[0], out var key))
         {

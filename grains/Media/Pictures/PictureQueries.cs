@@ -7,7 +7,7 @@ namespace NetworkBackend.Pictures;
 [GrainType("picture-queries"), StatelessWorker, Reentrant]
 internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : Grain, IPictureQueries
 {
-    public async Task<ImmutableArray<ShownPicture>> Find(ImmutableArray<PictureId> ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<ShownPicture>> ListByIds(ImmutableArray<PictureId> ids, CancellationToken cancellation)
     {
         if (ids.IsEmpty)
         {
@@ -25,7 +25,7 @@ internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : G
         return [.. pictures.OfType<ShownPicture>()];
     }
 
-    public async Task<ImmutableArray<PictureAudience>> Audiences(
+    public async Task<ImmutableArray<PictureAudience>> ListAudiences(
         ImmutableArray<PictureId> ids,
         CancellationToken cancellation
     )
@@ -42,10 +42,10 @@ internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : G
         return [.. ids.Select(it => found.GetValueOrDefault(it.Value))];
     }
 
-    public Task<PictureId?> FindErasedCopy(Photo photo, CancellationToken cancellation) =>
+    public Task<PictureId?> GetErasedCopy(Photo photo, CancellationToken cancellation) =>
         ErasedPhotos.FindErasedCopy(readModel, photo, cancellation);
 
-    public async Task<PictureFile?> File(PictureId id, int width, CancellationToken cancellation)
+    public async Task<PictureFile?> GetFile(PictureId id, int width, CancellationToken cancellation)
     {
         var found = await readModel.Query(
             $"SELECT secret, widths, heights FROM picture WHERE id = {id.Value}",

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds;

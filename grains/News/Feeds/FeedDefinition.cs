@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Feeds;
 
@@ -20,7 +20,7 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
 
     public Feed InitialState => Feed.Empty;
 
-    public ImmutableArray<string> ReadModelTableNames { get; } = ["feed_row", "feed_entry", Deadlines.Table];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["feed_row", "feed_entry", DeadlineRows.Table];
 
     /// <summary>Feeds have no snapshots, because their state is read from rows.</summary>
     public int SnapshotFormatVersion => 1;

@@ -185,7 +185,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         return new(version, count, [.. entries.Take(limit)], IsWhole: merged.Length <= limit, [.. pinned]);
     }
 
-    /// <inheritdoc cref="IFeedQueries.NewestWithoutActivities"/>
+    /// <inheritdoc cref="IFeedQueries.ListNewestWithoutActivities"/>
     public async Task<ImmutableArray<FeedEntry>> NewestWithoutActivities(
         ImmutableArray<FeedId> feeds,
         int limit,

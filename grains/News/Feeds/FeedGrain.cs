@@ -1,5 +1,5 @@
-using NetworkBackend.Calendars;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -32,13 +32,13 @@ internal sealed class FeedGrain(
         return Task.CompletedTask;
     }
 
-    public Task OnUpdateChanged(CancellationToken cancellation)
+    public Task WakeLongPolls(CancellationToken cancellation)
     {
         WakeWatchers();
         return Task.CompletedTask;
     }
 
-    public async Task<Outcome<FeedPin>> Pin(
+    public async Task<Outcome<FeedPin>> PinEntry(
         Command command,
         UpdateId update,
         Moment until,
@@ -50,7 +50,7 @@ internal sealed class FeedGrain(
         return await AnnounceAndResetPinTimer(outcome, cancellation);
     }
 
-    public async Task<Outcome<long>> Unpin(Command command, UpdateId update, CancellationToken cancellation)
+    public async Task<Outcome<long>> UnpinEntry(Command command, UpdateId update, CancellationToken cancellation)
     {
         var context = await PinContextOf(command.By, cancellation);
         var outcome = await pinning.Unpin(context, command, update, cancellation);
@@ -60,7 +60,7 @@ internal sealed class FeedGrain(
     public Task<FeedWindow> GetNewestEntries(CancellationToken cancellation) =>
         entries.ReadNewestAndPinnedEntries(Id, IFeedGrain.WindowSize, cancellation);
 
-    public async Task<FeedWindow?> WaitForChange(long known, CancellationToken cancellation)
+    public async Task<FeedWindow?> GetNewestEntriesWhenChanged(long known, CancellationToken cancellation)
     {
         watched.Add(Id);
         var changed = _changed.Task;
@@ -112,7 +112,7 @@ internal sealed class FeedGrain(
     {
         // Pinning shows no text, so it does not need the permission to read.
         var unscoped = by with { Scopes = Caller.System.Scopes };
-        var mayRead = await GrainFactory.FeedQueries.MayRead(unscoped, Id, cancellation);
+        var mayRead = await GrainFactory.FeedQueries.CanRead(unscoped, Id, cancellation);
         if (!mayRead || Id.Network is not { } network)
         {
             return new(by, Id, mayRead, IsCoordinator: false, IsNetworkClosed: false);
@@ -120,7 +120,7 @@ internal sealed class FeedGrain(
 
         var coordinates =
             by.Organisation is { } organisation
-            && await GrainFactory.NetworkQueries.Coordinates(network, organisation, cancellation);
+            && await GrainFactory.NetworkQueries.IsCoordinator(network, organisation, cancellation);
         var found = await GrainFactory.Network(network).Get(cancellation);
         return new(by, Id, mayRead, coordinates, IsNetworkClosed: found.Value?.IsClosed ?? false);
     }

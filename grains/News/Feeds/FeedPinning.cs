@@ -1,6 +1,6 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds;

@@ -1,6 +1,6 @@
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Networks;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -16,7 +16,7 @@ internal sealed class FeedQueries(
     TimeProvider clock
 ) : Grain, IFeedQueries
 {
-    public async Task<FeedPage> Read(FeedQuery query, CancellationToken cancellation)
+    public async Task<FeedPage> GetPage(FeedQuery query, CancellationToken cancellation)
     {
         if (query is { Selection.IsAll: true, After: null, WithoutActivities: false })
         {
@@ -31,10 +31,10 @@ internal sealed class FeedQueries(
         return new([.. rows.Select(it => it.Entry)], next, version, Pinned: []);
     }
 
-    public Task<ImmutableArray<FeedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation) =>
+    public Task<ImmutableArray<FeedEntry>> ListEntries(FeedId feed, long before, int limit, CancellationToken cancellation) =>
         entries.ListOlderEntries(feed, before, limit, cancellation);
 
-    public async Task<SelectedEntries> Select(
+    public async Task<SelectedEntries> ListBySelection(
         FeedId feed,
         Selection selection,
         UpdateCursor? before,
@@ -47,7 +47,7 @@ internal sealed class FeedQueries(
         return new([.. rows.Select(it => it.Entry)], next?.Arrival);
     }
 
-    public async Task<ImmutableArray<FeedChange>> Changed(
+    public async Task<ImmutableArray<FeedChange>> ListChanges(
         FeedId feed,
         long after,
         int limit,
@@ -60,13 +60,13 @@ internal sealed class FeedQueries(
             )),
         ];
 
-    public Task<ImmutableArray<FeedEntry>> NewestWithoutActivities(
+    public Task<ImmutableArray<FeedEntry>> ListNewestWithoutActivities(
         ImmutableArray<FeedId> feeds,
         int limit,
         CancellationToken cancellation
     ) => entries.NewestWithoutActivities(feeds, limit, cancellation);
 
-    public async Task<Wall> Wall(CancellationToken cancellation)
+    public async Task<Wall> GetFrontPage(CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
         var joint = await entries.ListOlderEntries(FeedId.Joint, long.MaxValue, IFeedQueries.JointOnWall, cancellation);
@@ -121,13 +121,13 @@ internal sealed class FeedQueries(
         );
     }
 
-    public async Task<bool> MayRead(Caller by, FeedId feed, CancellationToken cancellation) =>
+    public async Task<bool> CanRead(Caller by, FeedId feed, CancellationToken cancellation) =>
         (feed.MembersOf, feed.Value.Split('/')) switch
         {
             ({ } network, _) => by.MayReadUpdates()
                 && await NetworkExists(network, cancellation)
                 && (by.IsOperator || await IsMember(by, network, cancellation)),
-            (_, ["centres", var centre]) => await GrainFactory.CentreQueries.Missing([new(centre)], cancellation) is [],
+            (_, ["centres", var centre]) => await GrainFactory.CentreQueries.ListUnknownIds([new(centre)], cancellation) is [],
             (_, ["members", var member]) => !(await GrainFactory.MembersAmong([new(member)], cancellation)).IsEmpty,
             (_, ["networks", var network]) => await NetworkExists(new NetworkId(network), cancellation),
             (_, ["topics", var topic]) => RecoveryTopic.Keys.Contains(topic),
@@ -151,7 +151,7 @@ internal sealed class FeedQueries(
     }
 
     private async Task<bool> NetworkExists(NetworkId network, CancellationToken cancellation) =>
-        (await GrainFactory.NetworkQueries.Missing([network], cancellation)).IsEmpty;
+        (await GrainFactory.NetworkQueries.ListUnknownIds([network], cancellation)).IsEmpty;
 
     private async Task<bool> IsMember(Caller by, NetworkId network, CancellationToken cancellation) =>
         by is { Organisation: { } organisation, Role: >= Role.Reader }

@@ -52,14 +52,14 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         return await outcome.Then(it => lookup.BuildView(Id, it, texts, cancellation));
     }
 
-    public Task<Outcome<PageView>> Bring(
+    public Task<Outcome<PageView>> Import(
         Command command,
         OrganisationId? centre,
         ImmutableArray<UpdateText> texts,
         CancellationToken cancellation
     ) => WritePageContent(command, new PageChange(texts), centre, cancellation);
 
-    public async Task<Outcome<ImmutableArray<TextVersion>>> Versions(
+    public async Task<Outcome<ImmutableArray<TextVersion>>> ListVersions(
         Caller by,
         long before,
         int limit,

@@ -50,7 +50,7 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
         ];
     }
 
-    public async Task<ImmutableArray<PageSummary>> OfCentre(
+    public async Task<ImmutableArray<PageSummary>> ListByCentre(
         OrganisationId? centre,
         int limit,
         CancellationToken cancellation
@@ -80,7 +80,7 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
         ];
     }
 
-    public async Task<string?> MovedTo(string address, string host, bool isOnlyOfHost, CancellationToken cancellation)
+    public async Task<string?> GetRedirectTarget(string address, string host, bool isOnlyOfHost, CancellationToken cancellation)
     {
         var redirects = await readModel.Query(
             Statements.WithInList(
@@ -93,6 +93,6 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
         return LegacyUrlRedirects.ChooseTarget(address, host, isOnlyOfHost, redirects);
     }
 
-    public Task<bool> MayEditAll(Caller by, CancellationToken cancellation) =>
+    public Task<bool> CanEditAll(Caller by, CancellationToken cancellation) =>
         GrainFactory.MayEditNationalContent(by, cancellation);
 }

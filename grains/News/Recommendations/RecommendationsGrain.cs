@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
@@ -32,7 +32,7 @@ internal sealed class RecommendationsGrain(
         return await BuildView(store, Journal.Stream, Id, current.Version, visible, cancellation);
     }
 
-    public async Task<Outcome<RecommendationsView>> Write(
+    public async Task<Outcome<RecommendationsView>> ReplaceRecommendations(
         Command command,
         ImmutableArray<WrittenRecommendation> items,
         CancellationToken cancellation
@@ -56,7 +56,7 @@ internal sealed class RecommendationsGrain(
         );
     }
 
-    public Task<Outcome<RecommendationsView>> Put(
+    public Task<Outcome<RecommendationsView>> SaveRecommendation(
         Command command,
         WrittenRecommendation item,
         CancellationToken cancellation
@@ -70,14 +70,14 @@ internal sealed class RecommendationsGrain(
             cancellation
         );
 
-    public Task<Outcome<RecommendationsView>> Remove(Command command, int number, CancellationToken cancellation) =>
+    public Task<Outcome<RecommendationsView>> RemoveRecommendation(Command command, int number, CancellationToken cancellation) =>
         RewriteList(
             command,
             allRecommendations => allRecommendations.RemoveAll(it => it.Number == number),
             cancellation
         );
 
-    public async Task<Outcome<RecommendationsView>> Answer(
+    public async Task<Outcome<RecommendationsView>> RecordAnswer(
         Command command,
         int number,
         RecommendationAnswer answer,
@@ -109,7 +109,7 @@ internal sealed class RecommendationsGrain(
         );
     }
 
-    public async Task<Outcome<RecommendationsView>> See(
+    public async Task<Outcome<RecommendationsView>> RecordFollowUp(
         Command command,
         int number,
         string text,
@@ -210,7 +210,7 @@ internal sealed class RecommendationsGrain(
             recommendation.Name
         ));
         var conditional = command with { Expected = command.Expected ?? Journal.LastCommit.Version };
-        return await Write(conditional, change([.. items]), cancellation);
+        return await ReplaceRecommendations(conditional, change([.. items]), cancellation);
     }
 
     private static ImmutableArray<StoredText> TextsToStore(
@@ -281,8 +281,8 @@ internal sealed class RecommendationsGrain(
             report.Value.State,
             report.Value.Content.Material is not null,
             report.Value is { State: UpdateState.Published, Content.Audience: Audience.Public },
-            namedIds.IsEmpty ? [] : await GrainFactory.MemberQueries.Missing(namedIds, cancellation),
-            services.IsEmpty ? [] : await GrainFactory.UpdateQueries.Unattended(services, cancellation)
+            namedIds.IsEmpty ? [] : await GrainFactory.MemberQueries.ListUnknownIds(namedIds, cancellation),
+            services.IsEmpty ? [] : await GrainFactory.UpdateQueries.ListCentresWithoutStaff(services, cancellation)
         );
     }
 }

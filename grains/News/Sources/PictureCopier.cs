@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
-using NetworkBackend.Intake;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Imports;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Removals;
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Sources.Fetching;
 using NetworkBackend.Sources.Recognising;
 
@@ -49,7 +49,7 @@ internal sealed class PictureCopier(
         var updates = await knownItems.UpdateIdsByKey(source.Centre, [key], CancellationToken.None);
         var takesNewPictures =
             !updates.TryGetValue(key, out var update)
-            || await grains.Update(update).TakesImportedPictures(CancellationToken.None);
+            || await grains.Update(update).CanImportPictures(CancellationToken.None);
         return new(source, key, takesNewPictures);
     }
 
@@ -104,7 +104,7 @@ internal sealed class PictureCopier(
             // An update that takes nothing new still loses words that its original has dropped.
             var caption = stored with { Alt = owner.TakesNewPictures ? alt : "" };
             Command command = new(Caller.System, $"source:picture:{copy.Id}:{Guid.CreateVersion7()}", "");
-            await picture.Describe(command, caption, CancellationToken.None);
+            await picture.SetCaption(command, caption, CancellationToken.None);
         }
 
         return copy with

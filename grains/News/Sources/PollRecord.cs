@@ -1,7 +1,7 @@
-using NetworkBackend.Intake;
-using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Reading;
+using NetworkBackend.Imports;
 using NetworkBackend.Sources.Following;
-using NetworkBackend.Sources.Reading;
 using NetworkBackend.Sources.WordPress;
 
 namespace NetworkBackend.Sources;

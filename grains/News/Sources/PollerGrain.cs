@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Sources;
@@ -77,7 +77,7 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
         {
             if (source.IsCalendar)
             {
-                await GrainFactory.FollowedCalendar(new(source.Id)).PollIfDue(CancellationToken.None);
+                await GrainFactory.ExternalCalendar(new(source.Id)).PollIfDue(CancellationToken.None);
             }
             else
             {

@@ -1,5 +1,6 @@
-using NetworkBackend.Intake;
-using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Recognising;
+using NetworkBackend.Imports;
 using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Updates;
 

@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Centres;
-using NetworkBackend.Intake;
+using NetworkBackend.Imports;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Sources.Following;
 using NetworkBackend.Sources.Scheduling;
@@ -18,7 +18,7 @@ internal sealed partial class SourceGrain(
     PollRecords records,
     SourceReader reader,
     PostFollowing following,
-    PushPlan pushes,
+    WebSubPlan pushes,
     HubSubscriber subscriber,
     LastRestore restore,
     TimeProvider clock,
@@ -50,7 +50,7 @@ internal sealed partial class SourceGrain(
             return refusal;
         }
 
-        var isCentre = (await GrainFactory.CentreQueries.Missing([draft.Centre], cancellation)).IsEmpty;
+        var isCentre = (await GrainFactory.CentreQueries.ListUnknownIds([draft.Centre], cancellation)).IsEmpty;
         var now = clock.Now();
         return await RecordWithPollState(
             command,
@@ -65,10 +65,10 @@ internal sealed partial class SourceGrain(
             CheckVisible(by) is { } refusal ? refusal : Committed.ToView(Id, Journal.LastCommit.Version)
         );
 
-    public async Task<Outcome<SourceHealth>> Health(Caller by, CancellationToken cancellation) =>
+    public async Task<Outcome<SourceHealth>> GetHealth(Caller by, CancellationToken cancellation) =>
         CheckVisible(by) is { } refusal ? refusal : Health(Committed, await records.Read(Id, cancellation));
 
-    public async Task<Outcome<SourceView>> Change(Command command, SourceChange change, CancellationToken cancellation)
+    public async Task<Outcome<SourceView>> Edit(Command command, SourceChange change, CancellationToken cancellation)
     {
         var poll = await ResetPollingStatement(change, cancellation);
         var closed = await GrainFactory.ClosedAmong([Committed.Centre], command.By, cancellation);
@@ -113,7 +113,7 @@ internal sealed partial class SourceGrain(
         }
 
         await StartOrJoinPoll(isRequested: true).WaitAsync(cancellation);
-        return await Health(by, cancellation);
+        return await GetHealth(by, cancellation);
     }
 
     public async Task PollIfDue(CancellationToken cancellation)
@@ -133,7 +133,7 @@ internal sealed partial class SourceGrain(
         DeactivateOnIdle();
     }
 
-    public async Task<bool> AnswerHub(HubQuestion question, CancellationToken cancellation)
+    public async Task<bool> AnswerHubVerification(HubQuestion question, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
         return await _recording.RunAfterEarlierWork(async () =>
@@ -163,7 +163,7 @@ internal sealed partial class SourceGrain(
         });
     }
 
-    public async Task<bool> Awaits(string token, CancellationToken cancellation)
+    public async Task<bool> IsCallbackTokenValid(string token, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
         return Committed.IsPolled
@@ -171,7 +171,7 @@ internal sealed partial class SourceGrain(
             && pushes.IsValidToken(Id, subscription, token);
     }
 
-    public async Task<Heard> Hear(HubDelivery delivery, CancellationToken cancellation)
+    public async Task<Heard> AcceptHubDelivery(HubDelivery delivery, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
         await Journal.ReadNewEvents(cancellation);
@@ -316,13 +316,13 @@ internal sealed partial class SourceGrain(
             return false; // a faulty delivery of a hub says nothing about the source
         }
 
-        var intake = GrainFactory.Intake(state.Centre);
+        var intake = GrainFactory.NewsImport(state.Centre);
         PolledSource source = new(Id, state.Centre, centreName, state.Settings!, state.Review ?? PostReview.None);
         result = await following.Complete(source, result, clock.Now());
         var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(result.NewOrChangedItems.Length);
         foreach (var item in result.NewOrChangedItems)
         {
-            var takenAs = await intake.Take(
+            var takenAs = await intake.ImportItem(
                 item with
                 {
                     SourceMoved = result.NextPollRecord.Moved,
@@ -335,7 +335,7 @@ internal sealed partial class SourceGrain(
         // Not as the server, whose withdrawals a restore does not repeat.
         Caller editor = new(Person: null, state.Centre, Role.Editor, Scopes: [], Key: null);
         await following.WithdrawMissing(editor, result.PostsToWithdraw, CancellationToken.None);
-        await intake.LookForTwins(CancellationToken.None);
+        await intake.MergeDuplicates(CancellationToken.None);
         var taken = outcomes.Count(it => it.As == TakenAs.New);
         var revised = outcomes.Count(it => it.As == TakenAs.Revision);
         var after = result.NextPollRecord;
@@ -378,7 +378,7 @@ internal sealed partial class SourceGrain(
             var record = after with
             {
                 Push = next,
-                Next = result.IsUnfinished ? after.Next : PushPlan.NextPollTime(after.Next, next, now),
+                Next = result.IsUnfinished ? after.Next : WebSubPlan.NextPollTime(after.Next, next, now),
             };
             return (
                 next,

@@ -1,5 +1,5 @@
-using NetworkBackend.Intake;
-using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Imports;
 using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Sources.WordPress;
 using NetworkBackend.Updates;

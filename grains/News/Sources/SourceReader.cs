@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
-using NetworkBackend.Intake;
-using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Reading;
+using NetworkBackend.Imports;
 using NetworkBackend.Sources.Fetching;
 using NetworkBackend.Sources.Following;
-using NetworkBackend.Sources.Reading;
 using NetworkBackend.Sources.Scheduling;
 using NetworkBackend.Sources.WordPress;
 using NetworkBackend.Updates;

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Feeds;
+using NetworkBackend.Minutes;
 using NetworkBackend.Networks;
-using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Texts;
 

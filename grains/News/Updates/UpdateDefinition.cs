@@ -4,8 +4,8 @@ using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Audit;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Updates;
@@ -29,7 +29,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         "member_change",
         PictureUses.Table,
         FileUses.Table,
-        Deadlines.Table,
+        DeadlineRows.Table,
         SearchDocument.Table,
         GalleryRows.Table,
         RemovedNetworks.Table,
@@ -156,7 +156,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
                 SearchDocumentOf(applied.Before),
                 SearchDocumentOf(applied.After)
             ),
-            .. Deadlines.RowsForChange(
+            .. DeadlineRows.RowsForChange(
                 $"update/u:{applied.Id}",
                 applied.Before.NextDeadline,
                 applied.After.NextDeadline

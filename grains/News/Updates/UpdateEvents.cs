@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Files;
+using NetworkBackend.Minutes;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
-using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources;
 

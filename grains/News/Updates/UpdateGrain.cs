@@ -1,5 +1,5 @@
 using NetworkBackend.Centres;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Removals;
 using Orleans.Concurrency;
 

@@ -18,10 +18,10 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
     {
         var notCentres = centres.IsEmpty
             ? []
-            : await grains.CentreQueries.Missing([.. centres.Distinct()], cancellation);
+            : await grains.CentreQueries.ListUnknownIds([.. centres.Distinct()], cancellation);
         var standings = networks.IsEmpty
             ? []
-            : await grains.NetworkQueries.Standings([.. networks.Distinct()], owner, cancellation);
+            : await grains.NetworkQueries.ListStandings([.. networks.Distinct()], owner, cancellation);
         var mayBeMember = owner != default && (notCentres.Contains(owner) || !networks.IsEmpty);
         var members = mayBeMember ? await grains.MembersAmong([owner], cancellation) : [];
         var byPosting = standings.ToLookup(
@@ -173,7 +173,7 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         CancellationToken cancellation
     )
     {
-        var files = ids.IsEmpty ? [] : await grains.FileQueries.OfOwner(owner, ids, cancellation);
+        var files = ids.IsEmpty ? [] : await grains.FileQueries.ListByOwner(owner, ids, cancellation);
         return [.. ids.Distinct().Select(id => files.FirstOrDefault(it => it.Id == id)).OfType<AttachedFile>()];
     }
 

@@ -1,5 +1,5 @@
 using NetworkBackend.Changes;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 
 namespace NetworkBackend.Centres;
 
@@ -23,7 +23,7 @@ internal sealed class CentreExport(
             return slice;
         }
 
-        var hours = await grains.DoorQueries.Summaries(null, clock.GetUtcNow(), cancellation);
+        var hours = await grains.OpeningHoursQueries.ListSummaries(null, clock.GetUtcNow(), cancellation);
         return slice with { Items = [.. slice.Items.Select(it => it.WithComputedHours(hours))] };
     }
 }

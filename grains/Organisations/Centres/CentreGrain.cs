@@ -1,5 +1,5 @@
 using NetworkBackend.Networks;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Pictures;
 using NetworkBackend.Sources;
 
@@ -19,7 +19,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
 
     private OrganisationId Id => new(IdText);
 
-    public Task<Outcome<CentreView>> Put(Command command, CentreProfile profile, CancellationToken cancellation) =>
+    public Task<Outcome<CentreView>> SaveProfile(Command command, CentreProfile profile, CancellationToken cancellation) =>
         WriteProfile(command, profile, pictureAlt: null, erasesEarlier: false, cancellation);
 
     public async Task<Outcome<CentreView>> EditProfileAndContact(
@@ -31,7 +31,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
     )
     {
         var storedContact = Committed.Profile?.Contact ?? CentreContact.None;
-        var shownContact = (await GrainFactory.CentreQueries.Shown(Id, cancellation))?.Profile.Contact
+        var shownContact = (await GrainFactory.CentreQueries.GetForDisplay(Id, cancellation))?.Profile.Contact
             ?? CentreContact.None;
         var (contact, forHours) = HoursContact.SplitEditIntoProfileAndHours(
             profile.Contact ?? CentreContact.None,
@@ -48,7 +48,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
         {
             await GrainFactory
                 .Hours(Id)
-                .FollowContact(forHours.ToContactChanged(saved.Value.Version), CancellationToken.None);
+                .ApplyContactChange(forHours.ToContactChanged(saved.Value.Version), CancellationToken.None);
         }
 
         return saved;
@@ -112,7 +112,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
     /// <summary>Wakes the grain that passes a new name or address on to the activities that show it.</summary>
     /// <remarks>Not awaited: the watcher also looks by itself, so a lost call only delays it.</remarks>
     protected override void OnRecorded(AppendExtras extras) =>
-        GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
+        GrainFactory.VenueChangeRelay.TriggerPoll(CancellationToken.None).Ignore();
 
     private async Task<Outcome<CentreView>> WriteProfile(
         Command command,
@@ -177,7 +177,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
     }
 
     private async Task<bool> IsPictureUnknownOrNotOwned(PictureId? picture, CancellationToken cancellation) =>
-        picture is { Value.Length: > 0 } id && await GrainFactory.Picture(id).FindOwner(cancellation) != Id;
+        picture is { Value.Length: > 0 } id && await GrainFactory.Picture(id).GetOwner(cancellation) != Id;
 
     private async Task<bool> IsNameTaken(Caller by, string name, CancellationToken cancellation) =>
         Committed.RequiresNameUniquenessCheck(by, name) && await names.IsTakenByMemberOrNetwork(name, cancellation);
@@ -193,7 +193,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
             return profile;
         }
 
-        var summaries = await GrainFactory.DoorQueries.Summaries(Id, clock.GetUtcNow(), cancellation);
+        var summaries = await GrainFactory.OpeningHoursQueries.ListSummaries(Id, clock.GetUtcNow(), cancellation);
         var isComputed = summaries.Any(it => it.Text == text);
         return isComputed ? profile with { Contact = profile.Contact with { OpeningHours = null } } : profile;
     }
@@ -206,7 +206,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
     {
         var sources = await GrainFactory.SourceQueries.List(by, Id, after: null, MaxSources, cancellation);
         var hasSources = sources.Succeeded && sources.Value.Any(it => it.State != SourceState.Stopped);
-        var expectsPeople = await GrainFactory.CentreQueries.ExpectsPeople(Id, cancellation);
+        var expectsPeople = await GrainFactory.CentreQueries.HasUpcomingProgramme(Id, cancellation);
 
         // A call to this grain itself would deadlock. The decision refuses a centre as its own successor.
         var isSuccessorOpen =
@@ -222,7 +222,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
         if (changed.Telephone || changed.Address)
         {
             ContactChanged contact = new(version, changed.Telephone, changed.Address);
-            await GrainFactory.Hours(Id).FollowContact(contact, CancellationToken.None);
+            await GrainFactory.Hours(Id).ApplyContactChange(contact, CancellationToken.None);
         }
 
         if (changed.ClosedDown)
@@ -238,18 +238,18 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
 
     private async Task LeaveComingActivities()
     {
-        var activities = await GrainFactory.CentreQueries.ComingActivities(Id, CancellationToken.None);
+        var activities = await GrainFactory.CentreQueries.ListUpcomingActivities(Id, CancellationToken.None);
 
         // The centre can be reopened while the message waits, or between two of these calls.
         foreach (var activity in activities.TakeWhile(_ => Committed.Closing is not null))
         {
-            await GrainFactory.Activity(activity).FollowClosingDown(Id, CancellationToken.None);
+            await GrainFactory.Activity(activity).ApplyCentreClosure(Id, CancellationToken.None);
         }
     }
 
     private async Task HandOverJointTexts(OrganisationId successor)
     {
-        foreach (var consultation in await GrainFactory.ConsultationQueries.Unsubmitted(Id, CancellationToken.None))
+        foreach (var consultation in await GrainFactory.ConsultationQueries.ListUnsubmitted(Id, CancellationToken.None))
         {
             await GrainFactory.Consultation(consultation).InheritLead(Id, successor, CancellationToken.None);
         }

@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.OpeningHours;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Centres;
@@ -20,10 +20,10 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
             centre.Closing
         );
 
-    public async Task<CentreView?> Shown(OrganisationId centre, CancellationToken cancellation) =>
+    public async Task<CentreView?> GetForDisplay(OrganisationId centre, CancellationToken cancellation) =>
         (await Shown(new Conditions(("c.id =", centre.Value)), 1, cancellation)).FirstOrDefault();
 
-    public Task<ImmutableArray<CentreView>> ListShown(string? after, int limit, CancellationToken cancellation) =>
+    public Task<ImmutableArray<CentreView>> ListForDisplay(string? after, int limit, CancellationToken cancellation) =>
         Shown(new Conditions(("c.id >", after)), limit, cancellation);
 
     public Task<ImmutableArray<CentreView>> List(
@@ -53,7 +53,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
     public async Task<ImmutableArray<string>> ListFormerRegions(CancellationToken cancellation) =>
         [.. (await FormerRegions.ReadFormerRegions(readModel, cancellation)).Select(it => it.Region).Distinct()];
 
-    public async Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation)
+    public async Task<bool> HasUpcomingProgramme(OrganisationId centre, CancellationToken cancellation)
     {
         var coming = await readModel.Query(
             $"""
@@ -67,7 +67,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
         return !coming.IsEmpty;
     }
 
-    public Task<ImmutableArray<ActivityId>> ComingActivities(OrganisationId centre, CancellationToken cancellation) =>
+    public Task<ImmutableArray<ActivityId>> ListUpcomingActivities(OrganisationId centre, CancellationToken cancellation) =>
         readModel.Query(
             $"""
             SELECT id FROM activity_row WHERE id IN (
@@ -80,12 +80,12 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
             cancellation
         );
 
-    public Task<ImmutableArray<OrganisationId>> Missing(
+    public Task<ImmutableArray<OrganisationId>> ListUnknownIds(
         ImmutableArray<OrganisationId> ids,
         CancellationToken cancellation
     ) => existing.FindUnknownIds(ids, cancellation);
 
-    public Task<ImmutableArray<OrganisationId>> Closed(
+    public Task<ImmutableArray<OrganisationId>> ListClosedIds(
         ImmutableArray<OrganisationId> ids,
         CancellationToken cancellation
     ) =>
@@ -98,7 +98,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
             cancellation
         );
 
-    public async Task<Outcome<ImmutableArray<CentreNotice>>> Notices(
+    public async Task<Outcome<ImmutableArray<CentreNotice>>> ListNotices(
         Caller by,
         OrganisationId centre,
         NoticeCursor? after,

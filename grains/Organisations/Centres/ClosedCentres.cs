@@ -35,7 +35,7 @@ internal static class ClosedCentres
             // The usual case needs no round trip to the database. For many, one query is cheaper than activating them
             // all.
             { Length: <= MaxGrainCalls } => await SelectClosedCentres(grains, namedIds, cancellation),
-            _ => await grains.CentreQueries.Closed(namedIds, cancellation),
+            _ => await grains.CentreQueries.ListClosedIds(namedIds, cancellation),
         };
     }
 

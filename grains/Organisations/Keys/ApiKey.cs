@@ -2,8 +2,8 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Keys;
 

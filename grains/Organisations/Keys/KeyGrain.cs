@@ -35,7 +35,7 @@ internal sealed class KeyGrain(
     public Task<Outcome<KeyView>> Issue(Command command, KeyRequest request, CancellationToken cancellation) =>
         IssueWithSecret(command, request, secrets.DeriveKeySecret(Id, command.Id), cancellation);
 
-    public Task<Outcome<KeyView>> IssueAfter(
+    public Task<Outcome<KeyView>> IssueNextInChain(
         Command command,
         KeyRequest request,
         string code,
@@ -99,7 +99,7 @@ internal sealed class KeyGrain(
         };
         var issued = await GrainFactory
             .ApiKey(successor)
-            .Inherit(command.Step("successor"), request, key.First ?? Id, cancellation);
+            .IssueRotatedSuccessor(command.Step("successor"), request, key.First ?? Id, cancellation);
         if (!issued.Succeeded)
         {
             return issued;
@@ -120,15 +120,15 @@ internal sealed class KeyGrain(
         return outcome.Select(_ => issued.Value);
     }
 
-    public Task<Outcome<KeyView>> Succeed(Command command, KeyRequest request, CancellationToken cancellation) =>
-        IssueSuccessor(command, request, first: null, cancellation);
+    public Task<Outcome<KeyView>> IssueSuccessor(Command command, KeyRequest request, CancellationToken cancellation) =>
+        IssueSuccessorKey(command, request, first: null, cancellation);
 
-    public Task<Outcome<KeyView>> Inherit(
+    public Task<Outcome<KeyView>> IssueRotatedSuccessor(
         Command command,
         KeyRequest request,
         KeyId first,
         CancellationToken cancellation
-    ) => IssueSuccessor(command, request, first, cancellation);
+    ) => IssueSuccessorKey(command, request, first, cancellation);
 
     public async Task<Outcome<KeyView>> SignIn(
         Command command,
@@ -150,7 +150,7 @@ internal sealed class KeyGrain(
         command = command with { By = new(link.Request!.Person, link.Request.Organisation, link.Request.Role, [], Id) };
         var begun = await GrainFactory
             .ApiKey(session)
-            .Succeed(
+            .IssueSuccessor(
                 command with
                 {
                     Id = $"{command.Id}:session",
@@ -175,7 +175,7 @@ internal sealed class KeyGrain(
         return outcome.Select(_ => begun.Value!);
     }
 
-    public async Task<Outcome<SignInLinkTarget>> LinkTarget(string presented, CancellationToken cancellation)
+    public async Task<Outcome<SignInLinkTarget>> GetSignInLinkTarget(string presented, CancellationToken cancellation)
     {
         var link = Committed;
         DeactivateSoonIfUnknown();
@@ -231,7 +231,7 @@ internal sealed class KeyGrain(
         return outcome.Select(it => it.State.ToView(Id, null, command.By.Person));
     }
 
-    public async Task<Outcome<string>> Passkey(CancellationToken cancellation)
+    public async Task<Outcome<string>> GetPasskey(CancellationToken cancellation)
     {
         var key = Committed;
         DeactivateSoonIfUnknown();
@@ -259,10 +259,10 @@ internal sealed class KeyGrain(
         command = command with { By = new(key.Request!.Person, key.Request.Organisation, key.Request.Role, [], Id) };
         return await GrainFactory
             .ApiKey(session)
-            .Succeed(command, key.SessionRequestFor(device, clock.Now()), cancellation);
+            .IssueSuccessor(command, key.SessionRequestFor(device, clock.Now()), cancellation);
     }
 
-    public async Task<Outcome<KeyView>> Current(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<KeyView>> GetOwn(Caller by, CancellationToken cancellation)
     {
         var key = Committed;
         DeactivateSoonIfUnknown();
@@ -348,7 +348,7 @@ internal sealed class KeyGrain(
         return null;
     }
 
-    private async Task<Outcome<KeyView>> IssueSuccessor(
+    private async Task<Outcome<KeyView>> IssueSuccessorKey(
         Command command,
         KeyRequest request,
         KeyId? first,
@@ -392,20 +392,20 @@ internal sealed class KeyGrain(
         (await LoadPersonAccess(request, cancellation))?.Role;
 
     private async ValueTask<PersonAccess?> LoadPersonAccess(KeyRequest? request, CancellationToken cancellation) =>
-        request?.Person is { } person ? await GrainFactory.Person(person).AccessWith(Id, request, cancellation) : null;
+        request?.Person is { } person ? await GrainFactory.Person(person).GetKeyAccess(Id, request, cancellation) : null;
 
     private async Task<KeyContext> LoadContext(KeyRequest request, CancellationToken cancellation)
     {
         if (request.Organisation is not { } organisation)
         {
             var personExists =
-                request.Person is { } operating && await GrainFactory.Person(operating).IsKnown(cancellation);
+                request.Person is { } operating && await GrainFactory.Person(operating).IsRegistered(cancellation);
             return new(OrganisationExists: false, Role.None, personExists);
         }
 
         var exists = await GrainFactory.OrganisationExists(organisation, cancellation);
         var role = request.Person is { } person
-            ? await GrainFactory.Person(person).RoleFor(organisation, cancellation)
+            ? await GrainFactory.Person(person).GetRole(organisation, cancellation)
             : Role.None;
         return new(exists, role);
     }

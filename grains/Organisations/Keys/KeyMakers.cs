@@ -47,7 +47,7 @@ internal static class KeyMakers
             return false;
         }
 
-        return await grains.Person(leader).RoleFor(request.Organisation!.Value, cancellation) < Role.Leader;
+        return await grains.Person(leader).GetRole(request.Organisation!.Value, cancellation) < Role.Leader;
     }
 
     /// <summary>

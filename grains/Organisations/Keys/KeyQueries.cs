@@ -39,7 +39,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         return await ReadKeysAndCheckMakers(page, cancellation);
     }
 
-    public async Task<ImmutableArray<KeyView>> OfPrograms(
+    public async Task<ImmutableArray<KeyView>> ListProgramKeys(
         Caller by,
         OrganisationId organisation,
         CancellationToken cancellation
@@ -57,7 +57,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         return [.. valid.Where(it => it.Request.Person is null || it.IsOfFormerLeader)];
     }
 
-    public async Task<ImmutableArray<KeyView>> OfFormerLeaders(
+    public async Task<ImmutableArray<KeyView>> ListKeysOfFormerLeaders(
         OrganisationId organisation,
         CancellationToken cancellation
     )
@@ -67,7 +67,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         return keys.RemoveAll(it => !it.IsOfFormerLeader);
     }
 
-    public async Task<ImmutableArray<KeyView>> Sessions(Caller by, CancellationToken cancellation)
+    public async Task<ImmutableArray<KeyView>> ListSessions(Caller by, CancellationToken cancellation)
     {
         const string end = "AND k.revoked IS NULL ORDER BY k.id";
         Statement? query = by switch
@@ -98,7 +98,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         return [.. valid.OrderByDescending(it => it.Issued)];
     }
 
-    public async Task<Role> RoleNow(Caller by, CancellationToken cancellation) =>
+    public async Task<Role> GetCurrentRole(Caller by, CancellationToken cancellation) =>
         by switch
         {
             { Person: { } person, Organisation: { } organisation } => await RoleOfStaff(
@@ -113,7 +113,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             _ => by.Role,
         };
 
-    public async Task<bool> IsOfFormerLeader(KeyId key, CancellationToken cancellation)
+    public async Task<bool> IsIssuedByFormerLeader(KeyId key, CancellationToken cancellation)
     {
         if (await Find(key, cancellation) is not { } found)
         {
@@ -184,11 +184,11 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
 
     private async Task<bool> HasLostAccess(KeyView key, CancellationToken cancellation) =>
         key.Request.Person is { } person
-        && await GrainFactory.Person(person).AccessWith(key.Id, key.Request, cancellation) is { Role: Role.None };
+        && await GrainFactory.Person(person).GetKeyAccess(key.Id, key.Request, cancellation) is { Role: Role.None };
 
     private async Task<Role> RoleOfStaff(StaffAccount account, int? generation, CancellationToken cancellation)
     {
-        var access = await GrainFactory.Person(account.Person).AccessTo(account.Organisation, cancellation);
+        var access = await GrainFactory.Person(account.Person).GetAccess(account.Organisation, cancellation);
         return generation < access.OldestGeneration ? Role.None : access.Role;
     }
 

@@ -9,7 +9,7 @@ internal sealed class SignInAttemptGrain(TimeProvider clock) : Grain, ISignInAtt
     private string? _asked;
     private long _since;
 
-    public Task Begin(string asked, CancellationToken cancellation)
+    public Task StoreChallenge(string asked, CancellationToken cancellation)
     {
         _asked = asked;
         _since = clock.GetTimestamp();
@@ -17,7 +17,7 @@ internal sealed class SignInAttemptGrain(TimeProvider clock) : Grain, ISignInAtt
         return Task.CompletedTask;
     }
 
-    public Task<string?> End(CancellationToken cancellation)
+    public Task<string?> ConsumeChallenge(CancellationToken cancellation)
     {
         var answer = clock.GetElapsedTime(_since) < maxLifetime ? _asked : null;
         _asked = null;

@@ -1,7 +1,7 @@
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Members;
 

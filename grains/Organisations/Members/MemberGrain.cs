@@ -12,7 +12,7 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
 {
     private OrganisationId Id => new(IdText);
 
-    public async Task<Outcome<MemberView>> Put(Command command, MemberProfile profile, CancellationToken cancellation)
+    public async Task<Outcome<MemberView>> SaveProfile(Command command, MemberProfile profile, CancellationToken cancellation)
     {
         var context = await LoadContext(command.By, profile, cancellation);
         var outcome = await RecordAndEraseEarlier(
@@ -28,7 +28,7 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
 
     /// <summary>Wakes the grain that passes a new name on to the activities that show it.</summary>
     protected override void OnRecorded(AppendExtras extras) =>
-        GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
+        GrainFactory.VenueChangeRelay.TriggerPoll(CancellationToken.None).Ignore();
 
     private async Task<MemberContext> LoadContext(Caller by, MemberProfile profile, CancellationToken cancellation)
     {

@@ -22,7 +22,7 @@ internal sealed class MemberQueries(IReadModel readModel) : Grain, IMemberQuerie
         );
     }
 
-    public async Task<OrganisationId?> WithNumber(string number, CancellationToken cancellation)
+    public async Task<OrganisationId?> GetIdByOrganisationNumber(string number, CancellationToken cancellation)
     {
         var holders = await readModel.Query(
             $"SELECT organisation FROM organisation_number WHERE number = {number}",
@@ -32,7 +32,7 @@ internal sealed class MemberQueries(IReadModel readModel) : Grain, IMemberQuerie
         return holders.SingleOrDefault();
     }
 
-    public async Task<ImmutableArray<OrganisationId>> Missing(
+    public async Task<ImmutableArray<OrganisationId>> ListUnknownIds(
         ImmutableArray<OrganisationId> ids,
         CancellationToken cancellation
     )

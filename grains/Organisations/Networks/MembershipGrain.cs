@@ -1,5 +1,5 @@
 using NetworkBackend.Centres;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Networks;
 
@@ -15,10 +15,10 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
 
     private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
 
-    public Task<Outcome<MembershipView>> Invite(Command command, string role, CancellationToken cancellation) =>
+    public Task<Outcome<MembershipView>> InviteOrganisation(Command command, string role, CancellationToken cancellation) =>
         RecordAndView(command, (it, context) => it.Invite(context, role), cancellation);
 
-    public Task<Outcome<MembershipView>> Apply(Command command, string role, CancellationToken cancellation) =>
+    public Task<Outcome<MembershipView>> ApplyForMembership(Command command, string role, CancellationToken cancellation) =>
         RecordAndView(command, (it, context) => it.Apply(context, role), cancellation);
 
     public Task<Outcome<MembershipView>> Accept(Command command, DateOnly? since, CancellationToken cancellation) =>
@@ -48,7 +48,7 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         );
     }
 
-    public Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation) =>
+    public Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation) =>
         RecordAndView(
             command,
             (it, context) => RequireRemainingCoordinator(context, it, it.Leave(context, Today)),
@@ -62,13 +62,13 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
             cancellation
         );
 
-    public async Task<Outcome<MembershipView>> RecordYes(
+    public async Task<Outcome<MembershipView>> RecordConsent(
         Command command,
         RecordedYes yes,
         CancellationToken cancellation
     )
     {
-        var unattended = await GrainFactory.UpdateQueries.Unattended([Member], cancellation);
+        var unattended = await GrainFactory.UpdateQueries.ListCentresWithoutStaff([Member], cancellation);
         return await RecordAndView(
             command,
             (it, context) => it.RecordYes(context with { HasNoEditorOrLeader = !unattended.IsEmpty }, yes),
@@ -137,7 +137,7 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     private async Task<MembershipContext> LoadContext(Caller by, CancellationToken cancellation)
     {
         // Not from the network's grain, which may be waiting for this one.
-        var network = (await GrainFactory.NetworkQueries.Standings([Network], Member, cancellation))[0];
+        var network = (await GrainFactory.NetworkQueries.ListStandings([Network], Member, cancellation))[0];
         var exists = await GrainFactory.OrganisationExists(Member, cancellation);
         var actsForNetwork = await GrainFactory.MayActFor(by, Network, cancellation);
         var closed = await GrainFactory.ClosedAmong([Member], by, cancellation);

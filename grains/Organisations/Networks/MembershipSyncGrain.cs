@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Networks;
 
@@ -16,7 +16,7 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
 
     private NetworkId Network => new(GrainAccess.IdOf(this.GetPrimaryKeyString()).Split('/')[0]);
 
-    public async Task<Outcome<ImmutableArray<SyncedMember>>> Sync(
+    public async Task<Outcome<ImmutableArray<SyncedMember>>> SyncMembers(
         Command command,
         ImmutableArray<SyncEntry> entries,
         CancellationToken cancellation
@@ -85,7 +85,7 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
     )
     {
         var network = await GrainFactory.Network(Network).Get(cancellation);
-        var unknown = await GrainFactory.MemberQueries.Missing(
+        var unknown = await GrainFactory.MemberQueries.ListUnknownIds(
             [.. entries.Select(it => it.Member).Distinct()],
             cancellation
         );

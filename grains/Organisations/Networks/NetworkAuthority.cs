@@ -18,7 +18,7 @@ internal static class NetworkAuthority
         by.IsOperator
         || (
             by is { Organisation: { } organisation, Role: Role.Leader }
-            && await grains.NetworkQueries.Coordinates(network, organisation, cancellation)
+            && await grains.NetworkQueries.IsCoordinator(network, organisation, cancellation)
         );
 
     /// <summary>
@@ -38,7 +38,7 @@ internal static class NetworkAuthority
 
         var national = await grains.OpenNationalNetworks(cancellation);
         var coordinates = await Task.WhenAll(
-            national.Select(it => grains.NetworkQueries.Coordinates(it.Id, organisation, cancellation))
+            national.Select(it => grains.NetworkQueries.IsCoordinator(it.Id, organisation, cancellation))
         );
         return coordinates.Contains(true);
     }
@@ -47,7 +47,7 @@ internal static class NetworkAuthority
     public static async Task<ImmutableArray<NetworkView>> OpenNationalNetworks(
         this IGrainFactory grains,
         CancellationToken cancellation
-    ) => [.. (await grains.NetworkQueries.National(cancellation)).Where(it => !it.IsClosed)];
+    ) => [.. (await grains.NetworkQueries.ListNational(cancellation)).Where(it => !it.IsClosed)];
 
     /// <summary>
     /// True if an item other than news may newly name these networks. Operators may name any that exists.
@@ -68,10 +68,10 @@ internal static class NetworkAuthority
         if (by.IsOperator)
         {
             return added.All(it => NetworkId.TryFrom(it.Value, out _))
-                && (await grains.NetworkQueries.Missing(added, cancellation)).IsEmpty;
+                && (await grains.NetworkQueries.ListUnknownIds(added, cancellation)).IsEmpty;
         }
 
-        return !added.Except(await grains.NetworkQueries.OpenTo(poster, cancellation)).Any();
+        return !added.Except(await grains.NetworkQueries.ListOpenForNewItems(poster, cancellation)).Any();
     }
 
     /// <summary>

@@ -1,7 +1,7 @@
 using NetworkBackend.Centres;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Journals;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Networks;
 
@@ -14,7 +14,7 @@ internal sealed class NetworkGrain(IJournal<Network, NetworkEvent> journal, Netw
 {
     private NetworkId Id => new(IdText);
 
-    public async Task<Outcome<NetworkView>> Put(Command command, NetworkProfile profile, CancellationToken cancellation)
+    public async Task<Outcome<NetworkView>> SaveProfile(Command command, NetworkProfile profile, CancellationToken cancellation)
     {
         var context = await LoadContext(command.By, profile, cancellation);
         var outcome = await RecordAndEraseEarlier(

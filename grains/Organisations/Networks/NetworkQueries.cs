@@ -1,5 +1,5 @@
 using NetworkBackend.Centres;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Networks;
@@ -23,14 +23,14 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             cancellation
         );
 
-    public Task<ImmutableArray<NetworkView>> National(CancellationToken cancellation) =>
+    public Task<ImmutableArray<NetworkView>> ListNational(CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT id, version, profile FROM network_row WHERE kind = {NetworkKind.National.LowerCaseName()} ORDER BY id",
             ReadNetwork,
             cancellation
         );
 
-    public Task<ImmutableArray<MembershipView>> Members(
+    public Task<ImmutableArray<MembershipView>> ListMembershipsOfNetwork(
         NetworkId network,
         MembershipFilter filter,
         string? after,
@@ -42,7 +42,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         return ListMemberships(network, filter, where, limit, cancellation);
     }
 
-    public async Task<Outcome<MembershipView>> MembershipSeenBy(
+    public async Task<Outcome<MembershipView>> GetMembership(
         Caller by,
         NetworkId network,
         OrganisationId member,
@@ -60,7 +60,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         return memberships is [var membership] ? membership : MembershipRefusals.NotFound;
     }
 
-    public Task<ImmutableArray<Participant>> Participants(
+    public Task<ImmutableArray<Participant>> ListParticipants(
         NetworkId network,
         string? after,
         int limit,
@@ -79,7 +79,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             cancellation
         );
 
-    public async Task<NetworkFigures> Figures(NetworkId network, CancellationToken cancellation)
+    public async Task<NetworkFigures> GetStatistics(NetworkId network, CancellationToken cancellation)
     {
         var counts = await readModel.Query(
             $"SELECT what, word, number FROM network_count WHERE network = {network.Value} AND number > 0",
@@ -99,7 +99,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         return new(CountsBy("kind"), CountsBy("role"), number, first, last);
     }
 
-    public async Task<ImmutableArray<NetworkId>> Missing(ImmutableArray<NetworkId> ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<NetworkId>> ListUnknownIds(ImmutableArray<NetworkId> ids, CancellationToken cancellation)
     {
         var known = await readModel.Query(
             Statements.WithInList("SELECT id FROM network_row WHERE id IN", ids.Select(it => it.Value)),
@@ -109,7 +109,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         return [.. ids.Where(it => !known.Contains(it.Value))];
     }
 
-    public async Task<ImmutableArray<NetworkStanding>> Standings(
+    public async Task<ImmutableArray<NetworkStanding>> ListStandings(
         ImmutableArray<NetworkId> ids,
         OrganisationId organisation,
         CancellationToken cancellation
@@ -140,7 +140,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         CancellationToken cancellation
     ) => !(await ActiveRolesAmong(ids, organisation, cancellation)).IsEmpty;
 
-    public async Task<bool> Coordinates(NetworkId network, OrganisationId organisation, CancellationToken cancellation)
+    public async Task<bool> IsCoordinator(NetworkId network, OrganisationId organisation, CancellationToken cancellation)
     {
         var coordinators = await readModel.Query(
             $"""
@@ -153,7 +153,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         return !coordinators.IsEmpty;
     }
 
-    public Task<ImmutableArray<MembershipView>> MembershipsOf(
+    public Task<ImmutableArray<MembershipView>> ListMembershipsOfOrganisation(
         OrganisationId organisation,
         CancellationToken cancellation
     ) =>
@@ -166,13 +166,13 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             cancellation
         );
 
-    public Task<ImmutableArray<NetworkId>> OpenTo(OrganisationId organisation, CancellationToken cancellation) =>
+    public Task<ImmutableArray<NetworkId>> ListOpenForNewItems(OrganisationId organisation, CancellationToken cancellation) =>
         NetworksAllowingPosts(organisation, isNews: false, cancellation);
 
-    public Task<ImmutableArray<NetworkId>> OpenToNews(OrganisationId organisation, CancellationToken cancellation) =>
+    public Task<ImmutableArray<NetworkId>> ListOpenForNews(OrganisationId organisation, CancellationToken cancellation) =>
         NetworksAllowingPosts(organisation, isNews: true, cancellation);
 
-    public async Task<ImmutableArray<Participant>> RecordedParticipants(
+    public async Task<ImmutableArray<Participant>> ListRecordedParticipants(
         NetworkId network,
         CancellationToken cancellation
     )
@@ -181,7 +181,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         return [.. invited.Where(it => it.Membership.HasRecordedYes).Select(it => it.Participant)];
     }
 
-    public async Task<ImmutableArray<OrganisationId>> Recordable(NetworkId network, CancellationToken cancellation)
+    public async Task<ImmutableArray<OrganisationId>> ListRecordableInvitees(NetworkId network, CancellationToken cancellation)
     {
         var invited = await ListInvited(network, cancellation);
         var unanswered = invited
@@ -190,7 +190,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             )
             .Select(it => it.Participant.Organisation)
             .ToImmutableArray();
-        return unanswered.IsEmpty ? [] : await GrainFactory.UpdateQueries.Unattended(unanswered, cancellation);
+        return unanswered.IsEmpty ? [] : await GrainFactory.UpdateQueries.ListCentresWithoutStaff(unanswered, cancellation);
     }
 
     private Task<ImmutableArray<(Membership Membership, Participant Participant)>> ListInvited(
@@ -250,7 +250,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             Standing,
             cancellation
         );
-        var isCentre = (await GrainFactory.CentreQueries.Missing([organisation], cancellation)).IsEmpty;
+        var isCentre = (await GrainFactory.CentreQueries.ListUnknownIds([organisation], cancellation)).IsEmpty;
         return
         [
             .. joined
@@ -297,7 +297,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         var ownOrganisation = by.Role >= Role.Reader ? by.Organisation : null;
         var seesAll =
             by.IsOperator
-            || (ownOrganisation is not null && await Coordinates(network, ownOrganisation.Value, cancellation));
+            || (ownOrganisation is not null && await IsCoordinator(network, ownOrganisation.Value, cancellation));
         where.AddIfGiven("network =", network.Value);
         if (seesAll || filter.State == MembershipState.Active)
         {

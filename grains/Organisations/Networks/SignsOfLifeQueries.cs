@@ -1,5 +1,5 @@
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.OpeningHours;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Networks;
@@ -21,10 +21,10 @@ internal sealed class SignsOfLifeQueries(
         FROM centre_row c WHERE c.closing IS NULL ORDER BY c.id
         """;
 
-    public async Task<ImmutableArray<SignsOfLife>> OfAllCentres(Caller by, CancellationToken cancellation) =>
+    public async Task<ImmutableArray<SignsOfLife>> ListForAllCentres(Caller by, CancellationToken cancellation) =>
         by.IsOperator ? await ReadAll(cancellation) : [];
 
-    public async Task<ImmutableArray<SignsOfLife>> OfNetwork(
+    public async Task<ImmutableArray<SignsOfLife>> ListForNetwork(
         Caller by,
         NetworkId network,
         CancellationToken cancellation
@@ -36,7 +36,7 @@ internal sealed class SignsOfLifeQueries(
         }
 
         MembershipFilter active = new(MembershipState.Active, Role: null);
-        var members = await GrainFactory.NetworkQueries.Members(
+        var members = await GrainFactory.NetworkQueries.ListMembershipsOfNetwork(
             network,
             active,
             after: null,
@@ -50,7 +50,7 @@ internal sealed class SignsOfLifeQueries(
     private async Task<bool> IsStaffOfCoordinator(Caller by, NetworkId network, CancellationToken cancellation) =>
         by.Organisation is { } organisation
         && by.MayReadFor(organisation)
-        && await GrainFactory.NetworkQueries.Coordinates(network, organisation, cancellation);
+        && await GrainFactory.NetworkQueries.IsCoordinator(network, organisation, cancellation);
 
     private async Task<ImmutableArray<SignsOfLife>> ReadAll(CancellationToken cancellation)
     {

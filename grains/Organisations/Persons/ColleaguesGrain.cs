@@ -8,12 +8,12 @@ namespace NetworkBackend.Persons;
 [GrainType("colleagues"), StatelessWorker, Reentrant]
 internal sealed class ColleaguesGrain(IReadModel readModel, TimeProvider clock) : Grain, IColleaguesGrain
 {
-    public async Task<Outcome<KeyView>> Add(Command command, NewColleague colleague, CancellationToken cancellation)
+    public async Task<Outcome<KeyView>> AddColleague(Command command, NewColleague colleague, CancellationToken cancellation)
     {
         var (organisation, role) = colleague.Authority;
         var person = await GrainFactory
             .Person(colleague.Person)
-            .RegisterAs(command, colleague.Details, colleague.Authority, cancellation);
+            .RegisterWithRole(command, colleague.Details, colleague.Authority, cancellation);
         KeyRequest link = new(
             colleague.LinkLabel,
             organisation,
@@ -32,7 +32,7 @@ internal sealed class ColleaguesGrain(IReadModel readModel, TimeProvider clock) 
     {
         var refusal = await GrainFactory
             .Person(account.Person)
-            .EndCredentials(command, account.Organisation, cancellation);
+            .RevokeCredentials(command, account.Organisation, cancellation);
         if (refusal is null)
         {
             await RevokeEndedKeys(command with { By = Caller.System }, account, cancellation);
@@ -49,7 +49,7 @@ internal sealed class ColleaguesGrain(IReadModel readModel, TimeProvider clock) 
         var unexpired = keys.Where(it => it.Revoked is null && !KeyQueries.HasExpired(it, now));
         foreach (var key in unexpired.Where(it => it.Request.Organisation == account.Organisation))
         {
-            var access = await GrainFactory.Person(account.Person).AccessWith(key.Id, key.Request, cancellation);
+            var access = await GrainFactory.Person(account.Person).GetKeyAccess(key.Id, key.Request, cancellation);
             if (access.Role == Role.None)
             {
                 await GrainFactory.ApiKey(key.Id).Revoke(command.Step(key.Id.Value), cancellation);

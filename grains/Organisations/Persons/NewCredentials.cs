@@ -26,7 +26,7 @@ internal static class NewCredentials
             return by.Generation;
         }
 
-        var access = await grains.Person(person.Value).AccessTo(organisation.Value, cancellation);
+        var access = await grains.Person(person.Value).GetAccess(organisation.Value, cancellation);
         return access.Generation;
     }
 }

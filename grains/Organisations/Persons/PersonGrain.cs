@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
 using NetworkBackend.Keys;
+using NetworkBackend.Notifications;
 using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Persons;
@@ -22,7 +22,7 @@ internal sealed class PersonGrain(
     public Task<Outcome<PersonView>> Register(Command command, PersonDetails details, CancellationToken cancellation) =>
         Register(command, details, it => it.Register(command.By, details), cancellation);
 
-    public async Task<Outcome<PersonView>> RegisterAs(
+    public async Task<Outcome<PersonView>> RegisterWithRole(
         Command command,
         PersonDetails details,
         Authority authority,
@@ -38,7 +38,7 @@ internal sealed class PersonGrain(
         );
     }
 
-    public async Task<Outcome<PersonView>> Correct(
+    public async Task<Outcome<PersonView>> CorrectDetails(
         Command command,
         PersonCorrection correction,
         CancellationToken cancellation
@@ -66,14 +66,14 @@ internal sealed class PersonGrain(
         return await LoadView(outcome, command.By, cancellation);
     }
 
-    public Task<Outcome<PersonView>> Grant(
+    public Task<Outcome<PersonView>> GrantRole(
         Command command,
         OrganisationId organisation,
         Role role,
         CancellationToken cancellation
     ) => Grant(command, new Authority(organisation, role), keepsLeader: false, cancellation);
 
-    public Task<Outcome<PersonView>> Revoke(
+    public Task<Outcome<PersonView>> RevokeRole(
         Command command,
         OrganisationId organisation,
         CancellationToken cancellation
@@ -99,7 +99,7 @@ internal sealed class PersonGrain(
             : await LoadView(Journal.LastCommit, by, cancellation);
     }
 
-    public async Task<Outcome<PersonExport>> Export(Caller by, long before, int limit, CancellationToken cancellation)
+    public async Task<Outcome<PersonExport>> GetDataExport(Caller by, long before, int limit, CancellationToken cancellation)
     {
         var operates = await HasOperatorKey(by, cancellation);
         var durable = Journal.LastCommit;
@@ -229,7 +229,7 @@ internal sealed class PersonGrain(
         return await LoadView(outcome, command.By, cancellation);
     }
 
-    public async Task<Refusal?> EndCredentials(
+    public async Task<Refusal?> RevokeCredentials(
         Command command,
         OrganisationId organisation,
         CancellationToken cancellation
@@ -241,19 +241,19 @@ internal sealed class PersonGrain(
         return outcome.Refusal;
     }
 
-    public Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation) =>
+    public Task<Outcome<Authority>> GetAuthority(OrganisationId? chosen, CancellationToken cancellation) =>
         Task.FromResult(Committed.ChooseOrganisationToActFor(chosen));
 
-    public Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation) =>
+    public Task<Role> GetRole(OrganisationId organisation, CancellationToken cancellation) =>
         Task.FromResult(Committed.RoleFor(organisation));
 
-    public Task<PersonAccess> AccessTo(OrganisationId organisation, CancellationToken cancellation) =>
+    public Task<PersonAccess> GetAccess(OrganisationId organisation, CancellationToken cancellation) =>
         Task.FromResult(Committed.AccessTo(organisation));
 
-    public Task<PersonAccess> AccessWith(KeyId key, KeyRequest request, CancellationToken cancellation) =>
+    public Task<PersonAccess> GetKeyAccess(KeyId key, KeyRequest request, CancellationToken cancellation) =>
         Task.FromResult(Committed.AccessWithKey(key, request, mailSignIn));
 
-    public Task<bool> IsKnown(CancellationToken cancellation)
+    public Task<bool> IsRegistered(CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
 
@@ -314,7 +314,7 @@ internal sealed class PersonGrain(
     {
         Statement[] erasures =
         [
-            AttentionGrain.ErasePersonStatement(Id, organisation),
+            NotificationSettingsGrain.ErasePersonStatement(Id, organisation),
             SignInAddressRows.EraseForPersonStatement(Id, organisation),
             UnsavedTextGrain.EraseForPersonStatement(Id, organisation),
         ];

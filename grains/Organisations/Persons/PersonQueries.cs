@@ -11,10 +11,10 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
 {
     public static PersonDetails ReadDetails(IRow row) => new(row.Text("name"), row.TextOrNull("email"));
 
-    public Task<IdentityLink?> Linked(string identity, CancellationToken cancellation) =>
+    public Task<IdentityLink?> GetIdentityLink(string identity, CancellationToken cancellation) =>
         identities.FindLink(identity, cancellation);
 
-    public async Task<Outcome<ImmutableArray<StaffView>>> Staff(
+    public async Task<Outcome<ImmutableArray<StaffView>>> ListStaff(
         Caller by,
         OrganisationId organisation,
         string? after,
@@ -57,7 +57,7 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
         );
     }
 
-    public Task<string?> OwnName(Caller by, CancellationToken cancellation) =>
+    public Task<string?> GetOwnName(Caller by, CancellationToken cancellation) =>
         NameOf(readModel, by.Person, cancellation);
 
     /// <summary>Null for nobody, and for an erased person.</summary>

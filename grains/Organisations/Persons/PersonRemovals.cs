@@ -1,6 +1,6 @@
 using System.Globalization;
-using NetworkBackend.Attention;
 using NetworkBackend.Keys;
+using NetworkBackend.Notifications;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.UnsavedTexts;
 
@@ -115,7 +115,7 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         {
             ExtraStatements =
             [
-                AttentionGrain.ErasePersonStatement(person, organisation),
+                NotificationSettingsGrain.ErasePersonStatement(person, organisation),
                 SignInAddressRows.EraseForPersonStatement(person, organisation),
                 UnsavedTextGrain.EraseForPersonStatement(person, organisation),
             ],

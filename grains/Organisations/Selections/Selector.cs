@@ -1,5 +1,5 @@
 using NetworkBackend.Centres;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
 
 namespace NetworkBackend.Selections;

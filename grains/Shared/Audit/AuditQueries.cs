@@ -64,7 +64,7 @@ internal sealed class AuditQueries(
             );
     }
 
-    public async Task<Outcome<VerifiedSlice>> Verify(
+    public async Task<Outcome<VerifiedSlice>> VerifyJournal(
         Caller by,
         string? stream,
         string? place,

@@ -6,7 +6,7 @@ namespace NetworkBackend.Changes;
 [GrainType("change-queries"), StatelessWorker, Reentrant]
 internal sealed class ChangeQueries(IReadModel readModel) : Grain, IChangeQueries
 {
-    public async Task<long> Last(CancellationToken cancellation)
+    public async Task<long> GetLastPosition(CancellationToken cancellation)
     {
         var newest = await readModel.Query(
             $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
@@ -19,7 +19,7 @@ internal sealed class ChangeQueries(IReadModel readModel) : Grain, IChangeQuerie
     /// <remarks>
     /// One look into the index for each type. With <c>IN</c>, the databases would read all changes of these types.
     /// </remarks>
-    public async Task<long> LastOf(ImmutableArray<string> types, CancellationToken cancellation)
+    public async Task<long> GetLastPositionOfTypes(ImmutableArray<string> types, CancellationToken cancellation)
     {
         var each = types.Select(
             (_, number) => FormattableString.Invariant($"SELECT MAX(seq) AS seq FROM change WHERE type = @p{number}")
@@ -32,13 +32,13 @@ internal sealed class ChangeQueries(IReadModel readModel) : Grain, IChangeQuerie
         return last.Max() ?? 0;
     }
 
-    public Task<ImmutableArray<ChangeEntry>> After(
+    public Task<ImmutableArray<ChangeEntry>> ListPublicAfter(
         long seq,
         ImmutableArray<string> types,
         int limit,
         CancellationToken cancellation
-    ) => Read(new ChangeSelection(seq, types, null, IsCoalesced: false, limit), cancellation);
+    ) => ListBySelection(new ChangeSelection(seq, types, null, IsCoalesced: false, limit), cancellation);
 
-    public Task<ImmutableArray<ChangeEntry>> Read(ChangeSelection selection, CancellationToken cancellation) =>
+    public Task<ImmutableArray<ChangeEntry>> ListBySelection(ChangeSelection selection, CancellationToken cancellation) =>
         ChangeSequence.ReadChanges(readModel, selection, cancellation);
 }

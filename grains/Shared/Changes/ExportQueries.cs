@@ -29,6 +29,6 @@ internal interface IExportSource<TView>
 [GrainType("export-queries"), StatelessWorker(4)]
 internal sealed class ExportQueries(IServiceProvider services) : Grain, IExportQueries
 {
-    public Task<ExportSlice<TView>> Read<TView>(ExportRange range, CancellationToken cancellation) =>
+    public Task<ExportSlice<TView>> ListResources<TView>(ExportRange range, CancellationToken cancellation) =>
         services.GetRequiredService<IExportSource<TView>>().ReadSlice(range, cancellation);
 }

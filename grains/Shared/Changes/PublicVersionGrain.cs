@@ -46,13 +46,13 @@ internal sealed class PublicVersionGrain(
         return Task.CompletedTask;
     }
 
-    public Task Announce(long position, CancellationToken cancellation)
+    public Task AnnouncePosition(long position, CancellationToken cancellation)
     {
         AdvanceVersionAndWakeGateways(position);
         return _leases.WaitUntilGatewaysServeVersion(position).WaitAsync(cancellation);
     }
 
-    public async Task<PublicVersion> Follow(string gateway, PublicVersion? known, CancellationToken cancellation)
+    public async Task<PublicVersion> RenewLease(string gateway, PublicVersion? known, CancellationToken cancellation)
     {
         _leases.Renew(gateway, known?.Activation == _version.Activation ? known.Position : -1);
         if (known == _version)
@@ -69,7 +69,7 @@ internal sealed class PublicVersionGrain(
         return _version;
     }
 
-    public Task Leave(string gateway, CancellationToken cancellation)
+    public Task ReleaseLease(string gateway, CancellationToken cancellation)
     {
         _leases.Release(gateway);
         return Task.CompletedTask;

@@ -17,7 +17,7 @@ namespace NetworkBackend.Shared.Installations;
 [GrainType("external-ids"), StatelessWorker, Reentrant]
 internal sealed class ExternalIds(IReadModel readModel) : Grain, IExternalIds
 {
-    public async Task<string> Derive(
+    public async Task<string> GetDerivedId(
         string prefix,
         OrganisationId owner,
         string externalId,

@@ -9,18 +9,18 @@ namespace NetworkBackend.Shared.Installations;
 [GrainType("installation"), StatelessWorker, Reentrant]
 internal sealed class Installation(IReadModel readModel, LastRestore restore) : Grain, IInstallation
 {
-    public Task Present(CancellationToken cancellation) => Task.CompletedTask;
+    public Task Ping(CancellationToken cancellation) => Task.CompletedTask;
 
     /// <summary>
     /// The read model is written in the same transaction as the events, so a reached position is complete.
     /// </summary>
-    public async Task<bool> Reached(Caller by, long position, CancellationToken cancellation) =>
+    public async Task<bool> HasReachedPosition(Caller by, long position, CancellationToken cancellation) =>
         await LatestPositionFor(by, cancellation) >= position;
 
-    public Task<DateTimeOffset?> RestoredAt(CancellationToken cancellation) =>
+    public Task<DateTimeOffset?> GetLastRestoreTime(CancellationToken cancellation) =>
         Task.FromResult(restore.PeriodLost?.Until);
 
-    public async Task<long> Epoch(CancellationToken cancellation)
+    public async Task<long> GetEpoch(CancellationToken cancellation)
     {
         var values = await readModel.Query(
             $"SELECT value FROM installation WHERE name = {"epoch"}",

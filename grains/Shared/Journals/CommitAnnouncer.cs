@@ -63,7 +63,7 @@ internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider
         var started = clock.GetTimestamp();
         try
         {
-            await grains.PublicVersion.Announce(position, CancellationToken.None).WaitAsync(maxWait, clock);
+            await grains.PublicVersion.AnnouncePosition(position, CancellationToken.None).WaitAsync(maxWait, clock);
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {

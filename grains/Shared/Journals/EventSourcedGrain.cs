@@ -11,7 +11,7 @@ namespace NetworkBackend.Shared.Journals;
 /// </summary>
 internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEvent> journal)
     : Grain,
-        IErasesAgain,
+        IReplaysErasures,
         IHasCurrentTexts
     where TEvent : class
 {
@@ -43,7 +43,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     private EditedOutParts<TState, TEvent> EditedOutParts =>
         ServiceProvider.GetRequiredService<EditedOutParts<TState, TEvent>>();
 
-    public async Task EraseAgain(
+    public async Task ReplayErasure(
         Command command,
         ImmutableArray<string> hashes,
         string reason,
@@ -61,7 +61,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
 
     public virtual Task ReplaceMissingTexts(Command command, CancellationToken cancellation) => Task.CompletedTask;
 
-    public async Task<bool> RemoveAgain(Command command, string removal, CancellationToken cancellation)
+    public async Task<bool> ReplayRemoval(Command command, string removal, CancellationToken cancellation)
     {
         await journal.WaitForCommitsInFlight(cancellation);
         var version = journal.LastCommit.Version;
@@ -84,13 +84,13 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         return outcome.Position > 0;
     }
 
-    public async Task<HiddenPart?> FindHiddenPart(string key, long version, CancellationToken cancellation)
+    public async Task<HiddenPart?> GetHiddenPart(string key, long version, CancellationToken cancellation)
     {
         await journal.WaitForCommitsInFlight(cancellation);
         return await EditedOutParts.FindHidden(journal, new HiddenPartKey(key, version), cancellation);
     }
 
-    public async Task<Refusal?> ShowHiddenPart(
+    public async Task<Refusal?> RepublishHiddenPart(
         Command command,
         string key,
         long version,

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Journals;

@@ -83,7 +83,7 @@ internal sealed class EditedOutParts<TState, TEvent>(
         return new(change.Event, new AppendExtras(change.Texts, [.. tasks]));
     }
 
-    /// <inheritdoc cref="IErasesAgain.FindHiddenPart"/>
+    /// <inheritdoc cref="IReplaysErasures.GetHiddenPart"/>
     public async Task<HiddenPart?> FindHidden(
         IJournal<TState, TEvent> journal,
         HiddenPartKey key,

@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Restores;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Shared.Removals;

@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Search.Words;
+using NetworkBackend.Formats.WordForms;
 
 namespace NetworkBackend.Shared.Search;
 

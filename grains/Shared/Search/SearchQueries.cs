@@ -15,7 +15,7 @@ internal sealed class SearchQueries(IReadModel readModel, ISearchIndex index, Se
     : Grain,
         ISearchQueries
 {
-    public async Task<ImmutableArray<FoundThing>> Find(
+    public async Task<ImmutableArray<FoundThing>> ListMatches(
         Caller by,
         Selection selection,
         SearchCursor? after,

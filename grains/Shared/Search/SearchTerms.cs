@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
-using NetworkBackend.Shared.Search.Words;
+using NetworkBackend.Formats.WordForms;
 
 namespace NetworkBackend.Shared.Search;
 

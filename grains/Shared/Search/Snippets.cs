@@ -1,6 +1,6 @@
 using System.Globalization;
+using NetworkBackend.Formats.WordForms;
 using NetworkBackend.Search;
-using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.Shared.Search;
 

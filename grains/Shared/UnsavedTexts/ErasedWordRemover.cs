@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Shared.Search.Words;
+using NetworkBackend.Formats.WordForms;
 
 namespace NetworkBackend.UnsavedTexts;
 

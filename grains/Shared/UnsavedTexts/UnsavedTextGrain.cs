@@ -51,7 +51,7 @@ internal sealed class UnsavedTextGrain(
         ];
     }
 
-    public async Task<UnsavedText?> Read(
+    public async Task<UnsavedText?> GetText(
         Caller by,
         OrganisationId? organisation,
         TypedForm typedForm,
@@ -74,7 +74,7 @@ internal sealed class UnsavedTextGrain(
         return rows.FirstOrDefault().Text;
     }
 
-    public async Task<bool> Keep(
+    public async Task<bool> StoreText(
         Caller by,
         OrganisationId? organisation,
         UnsavedText text,
@@ -133,7 +133,7 @@ internal sealed class UnsavedTextGrain(
         return true;
     }
 
-    public async Task End(
+    public async Task DeleteText(
         Caller by,
         OrganisationId? organisation,
         TypedForm typedForm,
@@ -175,7 +175,7 @@ internal sealed class UnsavedTextGrain(
         await store.Write([end, .. DeleteContinuedTextStatements(owner, typedForm.Form, continued)], now, cancellation);
     }
 
-    public async Task MoveToBin(
+    public async Task MoveTextToBin(
         Caller by,
         OrganisationId? organisation,
         TypedForm typedForm,
@@ -205,7 +205,7 @@ internal sealed class UnsavedTextGrain(
         await store.Write([.. moves], now, cancellation);
     }
 
-    public async Task<UnsavedText?> Restore(
+    public async Task<UnsavedText?> RestoreText(
         Caller by,
         OrganisationId? organisation,
         TypedForm typedForm,
@@ -221,7 +221,7 @@ internal sealed class UnsavedTextGrain(
             """
         );
         await store.Write([restore], now, cancellation);
-        return await Read(by, organisation, typedForm, cancellation);
+        return await GetText(by, organisation, typedForm, cancellation);
     }
 
     /// <summary>Erases everything that a person typed.</summary>

@@ -1,5 +1,5 @@
-using NetworkBackend.Calendars;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Weekly;
 

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Text;
 
-namespace NetworkBackend.FollowedCalendars.Reading;
+namespace NetworkBackend.Formats.CalendarReading;
 
 /// <summary>The unfolded lines of an event or a time zone.</summary>
 internal sealed record CalendarBlock(ImmutableArray<string> Lines)

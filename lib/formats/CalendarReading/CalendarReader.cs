@@ -1,9 +1,11 @@
 using System.Globalization;
 using Ical.Net.CalendarComponents;
+using NetworkBackend.ExternalCalendars;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Texts;
 
-namespace NetworkBackend.FollowedCalendars.Reading;
+namespace NetworkBackend.Formats.CalendarReading;
 
 /// <summary>Reads the entries of a calendar that Outlook, Google, Apple or another program has published.</summary>
 internal static class CalendarReader

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using NodaTime;
 using NodaTime.TimeZones;
 
-namespace NetworkBackend.FollowedCalendars.Reading;
+namespace NetworkBackend.Formats.CalendarReading;
 
 /// <summary>Replaces the names that a calendar gives its time zones with those of the tz database.</summary>
 /// <remarks>

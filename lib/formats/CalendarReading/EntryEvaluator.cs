@@ -2,10 +2,11 @@ using Ical.Net;
 using Ical.Net.CalendarComponents;
 using Ical.Net.DataTypes;
 using Ical.Net.Evaluation;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.ExternalCalendars;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Weekly;
 
-namespace NetworkBackend.FollowedCalendars.Reading;
+namespace NetworkBackend.Formats.CalendarReading;
 
 /// <summary>Works out the coming dates of the events that share a UID.</summary>
 /// <remarks>

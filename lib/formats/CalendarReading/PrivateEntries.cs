@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace NetworkBackend.FollowedCalendars.Reading;
+namespace NetworkBackend.Formats.CalendarReading;
 
 /// <summary>
 /// Recognises private appointments: by their class, or by the title that is published in their place.

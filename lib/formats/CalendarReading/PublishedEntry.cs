@@ -1,6 +1,6 @@
 using NetworkBackend.Weekly;
 
-namespace NetworkBackend.FollowedCalendars.Reading;
+namespace NetworkBackend.Formats.CalendarReading;
 
 /// <summary>What could be read of an entry.</summary>
 internal enum EntryKind

@@ -3,7 +3,7 @@ using Ical.Net.CalendarComponents;
 using Ical.Net.DataTypes;
 using NetworkBackend.Weekly;
 
-namespace NetworkBackend.FollowedCalendars.Reading;
+namespace NetworkBackend.Formats.CalendarReading;
 
 /// <summary>Converts the rule of a series to a weekly time, where both give exactly the same dates.</summary>
 internal static class WeeklyRuleConversion

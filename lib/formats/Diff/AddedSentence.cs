@@ -1,7 +1,8 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Footnotes;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>A sentence that an edit adds to a paragraph, with the old sentences that it stands between.</summary>
 /// <remarks>"Det må ikke skje." says something else after another sentence. No comparison can tell what.</remarks>

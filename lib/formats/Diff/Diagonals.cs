@@ -1,4 +1,6 @@
-namespace NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
+
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>
 /// The farthest point that a search has reached on each diagonal of a box. Reused by later searches to avoid

@@ -1,6 +1,7 @@
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Outcomes;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>
 /// Compares two texts word by word. Takes a fraction of a second for two texts of 200 kB, however different they are.

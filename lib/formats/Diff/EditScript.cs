@@ -1,4 +1,6 @@
-namespace NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
+
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>
 /// Finds removed and added elements of two sequences, with Myers' algorithm from both ends in linear memory. If the

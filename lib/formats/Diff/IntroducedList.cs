@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>
 /// A list with the sentence that introduces it. Each item continues that sentence, so one person's "ikke" before the

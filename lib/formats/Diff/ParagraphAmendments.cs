@@ -1,6 +1,7 @@
-using NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.Diff.Merging;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>Splits an edit of a text into amendments that can be accepted one by one, in any order.</summary>
 /// <remarks>

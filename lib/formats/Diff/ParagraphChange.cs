@@ -1,6 +1,7 @@
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Footnotes;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>A paragraph that an edit changes, adds or removes, or several that cannot be paired.</summary>
 internal sealed class ParagraphChange

@@ -1,6 +1,7 @@
-using NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.Diff.Merging;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>Compares two normalised texts by paragraphs. A list and its introduction count as one paragraph.</summary>
 internal static class ParagraphDifference

@@ -1,6 +1,7 @@
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Outcomes;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>A replacement of a range of text. An empty range makes it an insertion, an empty text a deletion.</summary>
 /// <param name="From">The start of the range, in UTF-16 code units from 0.</param>

@@ -1,6 +1,7 @@
 using System.Text;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>
 /// Applies several replacements to a text. They must be in order and must not overlap. Their offsets refer to the

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>
 /// What an edit has made of each sentence of a text. The text has a slot for each of its segments, and an empty one

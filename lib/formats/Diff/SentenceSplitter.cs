@@ -1,8 +1,9 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Footnotes;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>A sentence, or the line breaks between two sentences.</summary>
 /// <param name="From">Its start in the text.</param>

@@ -1,4 +1,6 @@
-namespace NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
+
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>How two concurrent edits changed a part of a text.</summary>
 internal enum MergePartKind

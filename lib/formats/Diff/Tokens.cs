@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>
 /// A text split into words, white space and other single characters, never within a grapheme. Each distinct token has a

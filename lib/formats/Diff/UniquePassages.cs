@@ -1,4 +1,6 @@
-namespace NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
+
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>
 /// Finds passages that occur exactly once in each of two sequences, in the same order. These anchors keep the

@@ -1,7 +1,8 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Footnotes;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.Diff;
 
 /// <summary>The different words of a passage, without regard to capitals.</summary>
 /// <remarks>Footnotes are left out. A source is often longer than its sentence, and others cite it too.</remarks>

@@ -1,6 +1,6 @@
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 
-namespace NetworkBackend.Shared.Exports;
+namespace NetworkBackend.Formats.DocumentWriters;
 
 /// <summary>
 /// A document before it is rendered in a file format. Title, author and facts are plain text of one line. Facts are

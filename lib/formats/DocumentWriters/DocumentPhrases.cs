@@ -1,9 +1,10 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Exports;
+namespace NetworkBackend.Formats.DocumentWriters;
 
 /// <summary>
 /// The phrases around the texts. Names of months are included, because those of the operating system change between

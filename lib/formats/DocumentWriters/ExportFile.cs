@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace NetworkBackend.Shared.Exports;
+namespace NetworkBackend.Formats.DocumentWriters;
 
 /// <summary>The file formats of exports.</summary>
 internal enum ExportFormat

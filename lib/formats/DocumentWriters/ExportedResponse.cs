@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.Exports;
+namespace NetworkBackend.Formats.DocumentWriters;
 
 /// <summary>
 /// A joint response as it is sent to the issuer. The same response always gives the same bytes. Organisations appear in

@@ -1,9 +1,9 @@
+using NetworkBackend.Formats.DocumentWriters.Pages;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using NetworkBackend.Html;
 using NetworkBackend.Html.Footnotes;
-using NetworkBackend.Shared.Exports.Pages;
-using NetworkBackend.Shared.Exports.Passages;
 
-namespace NetworkBackend.Shared.Exports;
+namespace NetworkBackend.Formats.DocumentWriters;
 
 /// <summary>
 /// Renders a document as one self-contained HTML page: no scripts, no external resources, the style sheet included.

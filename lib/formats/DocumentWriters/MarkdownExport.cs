@@ -1,7 +1,7 @@
-using NetworkBackend.Shared.Exports.Markup;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Markup;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 
-namespace NetworkBackend.Shared.Exports;
+namespace NetworkBackend.Formats.DocumentWriters;
 
 /// <summary>
 /// Renders a document as CommonMark with pipe tables and LF line endings. Texts are parsed and written again, so that

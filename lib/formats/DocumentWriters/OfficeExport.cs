@@ -1,9 +1,9 @@
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
-using NetworkBackend.Shared.Exports.Office;
+using NetworkBackend.Formats.DocumentWriters.Office;
 
-namespace NetworkBackend.Shared.Exports;
+namespace NetworkBackend.Formats.DocumentWriters;
 
 /// <summary>Renders a document as Office Open XML (.docx).</summary>
 internal static class OfficeExport

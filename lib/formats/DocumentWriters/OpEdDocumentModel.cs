@@ -1,9 +1,9 @@
 using System.Globalization;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Html.Reading;
-using NetworkBackend.Shared.Exports.Passages;
 
-namespace NetworkBackend.Shared.Exports;
+namespace NetworkBackend.Formats.DocumentWriters;
 
 /// <summary>
 /// Creates the manuscript of an op-ed: headline, byline and text. The first section follows the headline, and the

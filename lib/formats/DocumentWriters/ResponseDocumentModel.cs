@@ -1,9 +1,9 @@
-using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.DocumentWriters.Passages;
+using NetworkBackend.Formats.OsloTime;
 
-namespace NetworkBackend.Shared.Exports;
+namespace NetworkBackend.Formats.DocumentWriters;
 
 /// <summary>Creates the document of a response: the joint text, followed by the organisations' verdicts.</summary>
 internal static class ResponseDocumentModel

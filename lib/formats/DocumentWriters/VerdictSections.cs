@@ -1,8 +1,8 @@
 using System.Globalization;
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Passages;
+using NetworkBackend.Formats.OsloTime;
 
-namespace NetworkBackend.Shared.Exports;
+namespace NetworkBackend.Formats.DocumentWriters;
 
 /// <summary>
 /// The organisations' verdicts: a table of signatories, then exceptions and dissents in full, then those without a

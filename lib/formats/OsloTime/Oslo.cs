@@ -1,8 +1,8 @@
 using System.Globalization;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Outcomes;
 
-namespace NetworkBackend.Shared.Calendars;
+namespace NetworkBackend.Formats.OsloTime;
 
 /// <summary>Conversions between instants and local time in Norway (Europe/Oslo).</summary>
 internal static class Oslo

@@ -1,6 +1,6 @@
 using NetworkBackend.Files;
 
-namespace NetworkBackend.Api.Files.Reading;
+namespace NetworkBackend.Formats.PdfAndOfficeText;
 
 /// <summary>
 /// The kinds of text in a file, as in <see cref="FileText"/>. Each value is the character that stands for it between

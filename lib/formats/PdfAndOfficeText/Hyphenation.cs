@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace NetworkBackend.Api.Files.Reading;
+namespace NetworkBackend.Formats.PdfAndOfficeText;
 
 /// <summary>Joins words that the end of a line divides, and keeps the hyphens that belong to the text.</summary>
 internal static partial class Hyphenation

@@ -3,7 +3,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using System.Xml;
 
-namespace NetworkBackend.Api.Files.Reading;
+namespace NetworkBackend.Formats.PdfAndOfficeText;
 
 /// <summary>
 /// Finds the parts with text in documents that are archives of XML: Word, PowerPoint, Excel, OpenDocument and EPUB.

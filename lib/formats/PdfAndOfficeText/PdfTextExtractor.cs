@@ -8,7 +8,7 @@ using UglyToad.PdfPig.Content;
 using UglyToad.PdfPig.DocumentLayoutAnalysis.TextExtractor;
 using UglyToad.PdfPig.Tokens;
 
-namespace NetworkBackend.Api.Files.Reading;
+namespace NetworkBackend.Formats.PdfAndOfficeText;
 
 /// <summary>Reads what readers can see in a PDF: pages, filled fields, comments and properties.</summary>
 internal static class PdfTextExtractor

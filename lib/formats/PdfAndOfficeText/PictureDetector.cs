@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Xml;
 
-namespace NetworkBackend.Api.Files.Reading;
+namespace NetworkBackend.Formats.PdfAndOfficeText;
 
 /// <summary>
 /// Notices the pictures in a part of a document. One that fills most of a page can be a scan, whose text nobody has

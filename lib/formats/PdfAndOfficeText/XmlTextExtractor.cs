@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Xml;
 
-namespace NetworkBackend.Api.Files.Reading;
+namespace NetworkBackend.Formats.PdfAndOfficeText;
 
 /// <summary>
 /// Reads one part of a document, and sorts its text: what is there to be read, and what readers can find besides.

@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.PersonalData;
+namespace NetworkBackend.Formats.PersonalDataDetector;
 
 /// <summary>Consecutive digits.</summary>
 internal readonly record struct DigitGroup(int From, int To)

@@ -1,6 +1,6 @@
 using NetworkBackend.PersonalData;
 
-namespace NetworkBackend.Shared.PersonalData;
+namespace NetworkBackend.Formats.PersonalDataDetector;
 
 /// <summary>Finds e-mail addresses, including those obfuscated with (at), (a) or (krøllalfa).</summary>
 internal static class EmailAddresses

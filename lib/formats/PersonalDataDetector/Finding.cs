@@ -1,6 +1,6 @@
 using NetworkBackend.PersonalData;
 
-namespace NetworkBackend.Shared.PersonalData;
+namespace NetworkBackend.Formats.PersonalDataDetector;
 
 /// <summary>A passage that may identify a person, and that a person must review.</summary>
 /// <param name="Id">

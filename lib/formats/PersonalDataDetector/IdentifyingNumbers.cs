@@ -1,6 +1,6 @@
 using NetworkBackend.PersonalData;
 
-namespace NetworkBackend.Shared.PersonalData;
+namespace NetworkBackend.Formats.PersonalDataDetector;
 
 /// <summary>Finds numbers that identify a person.</summary>
 internal static class IdentifyingNumbers

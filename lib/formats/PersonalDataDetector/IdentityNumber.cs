@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace NetworkBackend.Shared.PersonalData;
+namespace NetworkBackend.Formats.PersonalDataDetector;
 
 /// <summary>
 /// Validates Norwegian identity numbers: day, month and year of birth with two digits each, three individual digits,

@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.PersonalData;
+namespace NetworkBackend.Formats.PersonalDataDetector;
 
 /// <summary>
 /// Checks the words next to a position in a text, which show what a number means. A trailing asterisk matches any

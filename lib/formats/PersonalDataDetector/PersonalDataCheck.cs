@@ -2,10 +2,10 @@ using System.Collections;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using NetworkBackend.Formats.PersonalDataDetector.Names;
 using NetworkBackend.PersonalData;
-using NetworkBackend.Shared.PersonalData.Names;
 
-namespace NetworkBackend.Shared.PersonalData;
+namespace NetworkBackend.Formats.PersonalDataDetector;
 
 /// <summary>
 /// Searches a text for personal data before publication: identity, account and telephone numbers, e-mail addresses, and

@@ -1,6 +1,6 @@
 using NetworkBackend.Html;
 
-namespace NetworkBackend.Shared.PersonalData;
+namespace NetworkBackend.Formats.PersonalDataDetector;
 
 /// <summary>Extends <see cref="PersonalDataCheck"/> to the decoded addresses of links, for the desk's question.</summary>
 /// <remarks>A finding in an address covers the whole link, because its writer knows it only by its words.</remarks>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using NetworkBackend.PersonalData;
 
-namespace NetworkBackend.Shared.PersonalData;
+namespace NetworkBackend.Formats.PersonalDataDetector;
 
 /// <summary>
 /// Finds Norwegian telephone numbers: eight digits, the first from 2 to 9, with or without the country code. Eight

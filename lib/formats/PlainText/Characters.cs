@@ -1,4 +1,6 @@
-namespace NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.Diff;
+
+namespace NetworkBackend.Formats.PlainText;
 
 /// <summary>Checks the UTF-16 code units of texts.</summary>
 internal static class Characters

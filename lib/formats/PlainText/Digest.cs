@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
+using NetworkBackend.Formats.Diff;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.PlainText;
 
 /// <summary>Derives fingerprints and ids from texts, so that the same text gives the same id after a crash.</summary>
 internal static class Digest

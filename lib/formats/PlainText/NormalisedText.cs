@@ -1,7 +1,8 @@
 using System.Text;
+using NetworkBackend.Formats.Diff;
 using NetworkBackend.Outcomes;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.PlainText;
 
 /// <summary>
 /// A jointly written text in its normal form, in which it is stored, compared and signed: Unicode NFC, line feeds, no

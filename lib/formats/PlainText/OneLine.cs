@@ -1,6 +1,7 @@
 using System.Globalization;
+using NetworkBackend.Formats.Diff;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.PlainText;
 
 /// <summary>Validates texts of one line, such as titles.</summary>
 internal static class OneLine

@@ -1,4 +1,6 @@
-namespace NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.Diff;
+
+namespace NetworkBackend.Formats.PlainText;
 
 /// <summary>
 /// Chooses the program's own phrases by language, so that each stands in one place in all languages. Bokmål is for

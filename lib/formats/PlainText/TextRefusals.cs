@@ -1,7 +1,8 @@
 using System.Globalization;
+using NetworkBackend.Formats.Diff;
 using NetworkBackend.Outcomes;
 
-namespace NetworkBackend.Shared.Texts;
+namespace NetworkBackend.Formats.PlainText;
 
 /// <summary>The refusals for texts and positions in them. Their codes are public and never change.</summary>
 internal static class TextRefusals

@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.Search.Words;
+namespace NetworkBackend.Formats.WordForms;
 
 /// <summary>
 /// Splits compounds whose parts are all in the lexicon. <see cref="CompoundSplitter"/> handles the others.

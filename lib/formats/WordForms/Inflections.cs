@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.Search.Words;
+namespace NetworkBackend.Formats.WordForms;
 
 /// <summary>Inflects words by their class in the lexicon.</summary>
 internal static class Inflections

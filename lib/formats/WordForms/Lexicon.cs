@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using NetworkBackend.Places;
 
-namespace NetworkBackend.Shared.Search.Words;
+namespace NetworkBackend.Formats.WordForms;
 
 /// <summary>
 /// The words known to the search, from lexicon.txt and stopwords.txt. Both files describe their format.

@@ -1,6 +1,6 @@
 using NetworkBackend.Places;
 
-namespace NetworkBackend.Shared.Search.Words;
+namespace NetworkBackend.Formats.WordForms;
 
 /// <summary>
 /// The forms under which a word is found. A word in a text matches a search word if they share a form: the same word

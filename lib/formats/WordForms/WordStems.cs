@@ -1,6 +1,6 @@
 using System.Buffers;
 
-namespace NetworkBackend.Shared.Search.Words;
+namespace NetworkBackend.Formats.WordForms;
 
 /// <summary>Removes the endings of words that are not in the lexicon. In doubt it removes too little.</summary>
 internal static class WordStems

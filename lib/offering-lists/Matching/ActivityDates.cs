@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Lists.Times;
 
 namespace NetworkBackend.Lists.Matching;

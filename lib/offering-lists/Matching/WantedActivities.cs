@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Lists.Rows;
 using NetworkBackend.Offerings;
 using NetworkBackend.Selections;

@@ -1,5 +1,5 @@
 using NetworkBackend.Monitoring;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Silo.Backups.Copying;
 

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using NetworkBackend.Journals;
 using NetworkBackend.Monitoring;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Silo.Storage;
 using Npgsql;
 

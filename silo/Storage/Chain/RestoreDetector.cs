@@ -2,7 +2,7 @@ using System.Globalization;
 using NetworkBackend.Shared.Installations;
 using NetworkBackend.Silo.Backups.Copying;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Silo.Storage.Chain;
 

@@ -1,5 +1,5 @@
 using NetworkBackend.Restores;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Installations;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Silo.Backups.Copying;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Silo.Storage.Schema;
 

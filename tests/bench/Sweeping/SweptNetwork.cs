@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Bench.Sweeping;

@@ -16,7 +16,7 @@ public sealed class MakingTheDemoLink
         await using var silo = await SiloHost.Start(database, SiloHost.WholeDemoFile);
         var person = silo.Grains.Person(DemoLeader.LeaderId);
         await person.Register(ByOperator("register"), new("Eksempelleder", null), none).Succeeds();
-        await person.Grant(ByOperator("grant"), new("eksempel-mjosa"), Role.Leader, none).Succeeds();
+        await person.GrantRole(ByOperator("grant"), new("eksempel-mjosa"), Role.Leader, none).Succeeds();
 
         Assert.Null(await silo.Get<DemoLeader>().IssueSignInLink(none));
     }
@@ -32,12 +32,12 @@ public sealed class MakingTheDemoLink
         Assert.Equal(events, await Events(silo));
 
         var person = silo.Grains.Person(DemoLeader.LeaderId);
-        await person.Grant(ByOperator("real"), new("sagatun"), Role.Leader, none).Succeeds();
-        await person.Grant(ByOperator("lower"), new("eksempel-midt"), Role.Editor, none).Succeeds();
-        await person.Revoke(ByOperator("revoke"), new("eksempel-fjell"), none).Succeeds();
+        await person.GrantRole(ByOperator("real"), new("sagatun"), Role.Leader, none).Succeeds();
+        await person.GrantRole(ByOperator("lower"), new("eksempel-midt"), Role.Editor, none).Succeeds();
+        await person.RevokeRole(ByOperator("revoke"), new("eksempel-fjell"), none).Succeeds();
         var codes = SignInChain.From((await silo.Get<DemoLeader>().IssueSignInLink(none))!).Take(4);
         var targets = await Task.WhenAll(
-            codes.Select(it => silo.Grains.ApiKey(KeyId.In(it)!.Value).LinkTarget(it, none))
+            codes.Select(it => silo.Grains.ApiKey(KeyId.In(it)!.Value).GetSignInLinkTarget(it, none))
         );
         var centres = targets[..3].Select(it => $"{it.Value?.Organisation}");
         Assert.Equal(["eksempel-mjosa", "eksempel-lagen", "eksempel-kommune"], centres);

@@ -4,13 +4,13 @@ using System.Xml.Linq;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Feeds;
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Silo.Demo;
 using NetworkBackend.Silo.Hosting;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Waiting;
 using NetworkBackend.Web.Desk.Demo;
 
 namespace NetworkBackend.Tests.Demo;
@@ -60,28 +60,28 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
 
     private async Task AssertAlive()
     {
-        Assert.Contains(await Grains.DoorQueries.Now(_gateway.Loaded, none), it => it.State == DoorState.Open);
+        Assert.Contains(await Grains.OpeningHoursQueries.ListStatuses(_gateway.Loaded, none), it => it.State == DoorState.Open);
         var today = Oslo.DayOf(_gateway.Loaded);
         foreach (var centre in examples)
         {
-            var news = await Grains.FeedQueries.Page(FeedId.OfCentre(new(centre)), long.MaxValue, 100, none);
+            var news = await Grains.FeedQueries.ListEntries(FeedId.OfCentre(new(centre)), long.MaxValue, 100, none);
             var newest = news.First(it => it.Texts.Any(text => text.Language == "en"));
             Assert.InRange(Oslo.DayOf(newest.Published), today.AddDays(-1), today);
 
-            var tasks = (await Grains.WaitingQueries.List(Caller.System, new(centre), null, 100, none)).Value;
-            string[] common = [WaitingTypes.Call, WaitingTypes.Invitation, WaitingTypes.Section, WaitingTypes.Consent];
+            var tasks = (await Grains.StaffTaskQueries.List(Caller.System, new(centre), null, 100, none)).Value;
+            string[] common = [TaskTypes.Call, TaskTypes.Invitation, TaskTypes.Section, TaskTypes.Consent];
             string[] ofResponse = centre switch
             {
-                "eksempel-mjosa" => [WaitingTypes.Signature, WaitingTypes.Discussion],
-                "eksempel-fjell" => [WaitingTypes.Discussion],
-                _ => [WaitingTypes.Signature],
+                "eksempel-mjosa" => [TaskTypes.Signature, TaskTypes.Discussion],
+                "eksempel-fjell" => [TaskTypes.Discussion],
+                _ => [TaskTypes.Signature],
             };
             Assert.Equal(
                 common.Concat(ofResponse).Order(StringComparer.Ordinal),
                 tasks.Select(it => it.Type).Order(StringComparer.Ordinal)
             );
             Assert.DoesNotContain(tasks, it => it.Deadline <= _gateway.Loaded);
-            var course = tasks.Single(it => it.Type == WaitingTypes.Call).Activity!.Value;
+            var course = tasks.Single(it => it.Type == TaskTypes.Call).Activity!.Value;
             Assert.Equal(1, (await Grains.Activity(course).Get(Caller.System, none)).Value!.Pools.Single().Waiting);
         }
     }

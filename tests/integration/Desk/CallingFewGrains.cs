@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Updates;
-using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.Desk;
 
@@ -64,7 +64,7 @@ public class CallingFewGrains(CallingFewGrains.RecordingGateway gateway)
         await gateway.CreatePersonFor(centre, "leader");
         gateway.CalledInterfaces.Clear();
         await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.Start(default);
-        await Waiting.Until(() => gateway.CalledInterfaces.Contains(typeof(IWaitingQueries)));
+        await Waiting.Until(() => gateway.CalledInterfaces.Contains(typeof(IStaffTaskQueries)));
 
         gateway.CalledInterfaces.Clear();
         foreach (var name in (string[])["Liv", "Ola", "Per", "Eva", "Åse", "Jon", "Ida", "Tor"])
@@ -75,7 +75,7 @@ public class CallingFewGrains(CallingFewGrains.RecordingGateway gateway)
         }
 
         // The regular round still lists them every minute.
-        Assert.InRange(gateway.CalledInterfaces.Count(it => it == typeof(IWaitingQueries)), 0, 4);
+        Assert.InRange(gateway.CalledInterfaces.Count(it => it == typeof(IStaffTaskQueries)), 0, 4);
     }
 
     public sealed class RecordingGateway : RunningGateway

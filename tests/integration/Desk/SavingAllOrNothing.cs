@@ -1,7 +1,7 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Minutes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Proceedings;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 using NetworkBackend.Tests.Updates.Desk;
 
@@ -41,7 +41,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
                 var alt = await AltOf(host, picture);
                 Assert.Equal(alt, await AltInFeed(host, centre));
                 var files = host.Services.GetRequiredService<IGrainFactory>().FileQueries;
-                return (alt, (await files.Serve(Caller.Public, new(file), number: null, default))!.File.Number);
+                return (alt, (await files.GetServedFile(Caller.Public, new(file), number: null, default))!.File.Number);
             }
         });
 
@@ -121,27 +121,27 @@ public class SavingAllOrNothing(RunningGateway gateway)
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         await kari.Press("Lagre", ("tittel", "Møte"));
         PartSource source = new(new(kari.CurrentId), PartId.Minutes, Version: 0);
-        var (minutes, update) = (Grains.Proceedings(source.Activity), Grains.Update(new("upd-fromminutes1")));
+        var (minutes, update) = (Grains.Minutes(source.Activity), Grains.Update(new("upd-fromminutes1")));
         Command command = new(TestCaller.Editor(new(centre)), gateway.UniqueName("minutes"), "");
         PartText text = new("Referat", "Første.");
 
         // The command was interrupted after its first step, and somebody has written on.
-        await minutes.Write(command, source.Part, basedOn: 0, text, default).Succeeds();
+        await minutes.WritePart(command, source.Part, basedOn: 0, text, default).Succeeds();
         await kari.Open($"/desk/{centre}/aktiviteter/{source.Activity}/referat");
         await kari.Press("Lagre, og lag en sak av teksten", ("tekst-tekst", "Andre."));
         Assert.Equal("Andre.", Typist.ValueOf(kari, "tekst-nb")?.Trim());
         foreach (var isRepeated in new[] { false, true })
         {
-            var drafted = await update.DraftFromMinutes(command, new(centre), source, text, default);
+            var drafted = await update.CreateDraftFromMinutes(command, new(centre), source, text, default);
             Assert.Equal(("Første.", isRepeated), (drafted.Value?.Content.Texts[0].Body.Trim(), drafted.Replayed));
         }
 
         await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any).IsStatus(200);
         var refused = await Grains
             .Update(new("upd-fromminutes2"))
-            .DraftFromMinutes(command.Step("closed"), new(centre), source with { Version = 2 }, text, default);
+            .CreateDraftFromMinutes(command.Step("closed"), new(centre), source with { Version = 2 }, text, default);
         Assert.Equal("centre.closed", refused.Refusal?.Code);
-        Assert.Equal("Andre.", (await minutes.Get(command.By, source.Part, version: null, default)).Value?.Text.Trim());
+        Assert.Equal("Andre.", (await minutes.GetPart(command.By, source.Part, version: null, default)).Value?.Text.Trim());
     }
 
     [Fact]
@@ -272,10 +272,10 @@ public class SavingAllOrNothing(RunningGateway gateway)
         Command command = new(Caller.System, gateway.UniqueName("recommend"), "");
 
         await Task.WhenAll(
-            "abca".Select(it => list.Put(command.Step($"{it}"), new(null, $"Gjør {it}", null, "Kommunen"), default))
+            "abca".Select(it => list.SaveRecommendation(command.Step($"{it}"), new(null, $"Gjør {it}", null, "Kommunen"), default))
         );
-        var removed = await list.Remove(command.Step("remove"), 2, default);
-        var late = await list.Put(command.Step("late"), new(2, "Rettet", null, "Kommunen"), default);
+        var removed = await list.RemoveRecommendation(command.Step("remove"), 2, default);
+        var late = await list.SaveRecommendation(command.Step("late"), new(2, "Rettet", null, "Kommunen"), default);
 
         Assert.Equal([1, 3], removed.Value!.Items.Select(it => it.Number));
         Assert.Equal(NetworkBackend.Recommendations.RecommendationRefusals.NoSuchNumber.Code, late.Refusal?.Code);

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Tests.Consultations;
 
 namespace NetworkBackend.Tests.Desk;
@@ -42,7 +42,7 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
         if (IsLate)
         {
             ((AgeingSessions)gateway).Clock.Now = deadline.AddSeconds(1);
-            await _grain.AsReference<IActsWhenDue>().RunDueWork(none);
+            await _grain.AsReference<IHasDeadlines>().RunDueWork(none);
         }
 
         return id;
@@ -78,7 +78,7 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
             case TextStage.FileFixed:
                 await Reach(TextStage.WithSignature);
                 await Done(
-                    _grain.Submit(By(lead), Example.Finished with { IsUnsent = Kind != JointTextKind.OpEd }, none)
+                    _grain.SubmitResponse(By(lead), Example.Finished with { IsUnsent = Kind != JointTextKind.OpEd }, none)
                 );
                 break;
             case TextStage.Submitted:
@@ -109,7 +109,7 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
 
     private async Task Sign(OrganisationId signer)
     {
-        var response = await Done(_grain.Response(Example.Leader(signer), none));
+        var response = await Done(_grain.GetResponse(Example.Leader(signer), none));
         var read = response.Sections.Select(it => new ReadSection(it.Number, it.Hash));
         await Done(_grain.GiveVerdict(By(signer), signer, new(Verdict.Sign, Except: [], Text: null, [.. read]), none));
     }

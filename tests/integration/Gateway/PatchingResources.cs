@@ -113,7 +113,7 @@ public class PatchingResources(RunningGateway gateway)
             gateway.Services.GetRequiredService<IGrainFactory>().Centre(new(id))
         );
         var profile = (await centre.Get(default)).Value!.Profile with { Site = "HTTPS://example.org/a b" };
-        await centre.Put(new(Caller.System, gateway.UniqueName("stored"), ""), profile, default).Succeeds();
+        await centre.SaveProfile(new(Caller.System, gateway.UniqueName("stored"), ""), profile, default).Succeeds();
 
         await Changes(path, """{ "place": "Hamar" }""");
         var body = JsonNode.Parse((await gateway.Operator.Get(path)).Body)!;

@@ -4,9 +4,9 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Start.Warming;
-using NetworkBackend.Attention;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
+using NetworkBackend.Notifications;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
@@ -27,7 +27,7 @@ public class WarmingUp
         {
             var database = gateway.Services.GetRequiredService<IDatabase>();
             var pages = ActivatorUtilities.CreateInstance<PageWarmUp>(gateway.Services);
-            await gateway.Services.GetRequiredService<IGrainFactory>().HouseWatch.CatchUp(default);
+            await gateway.Services.GetRequiredService<IGrainFactory>().HouseWatch.RelayPendingChanges(default);
             var before = await ReadTablesAtRest(database);
             gateway.CalledInterfaces.Clear();
 
@@ -36,7 +36,7 @@ public class WarmingUp
 
             var after = await ReadTablesAtRest(database);
             Assert.Empty(after.Except(before).Select(it => it.Key));
-            Assert.Contains(typeof(IAttention), gateway.CalledInterfaces);
+            Assert.Contains(typeof(INotificationSettings), gateway.CalledInterfaces);
             Assert.Contains(gateway.CalledInterfaces, it => it.IsAssignableFrom(typeof(IActivityGrain)));
             Assert.Contains(gateway.CalledInterfaces, it => it.IsAssignableFrom(typeof(IConsultationGrain)));
         }
@@ -153,7 +153,7 @@ public class WarmingUp
 
         public Task Invoke(IOutgoingGrainCallContext context)
         {
-            var listsCentres = context.InterfaceMethod.Name == nameof(ICentreQueries.ListShown);
+            var listsCentres = context.InterfaceMethod.Name == nameof(ICentreQueries.ListForDisplay);
             if (!listsCentres || context.Request.GetArgument(1) is not 1)
             {
                 return context.Invoke();

@@ -33,13 +33,13 @@ public sealed class AnsweringInTheDemo
         var id = await Only(silo, ConsultationState.Closed);
         var consultation = silo.Grains.Consultation(id);
         Assert.Equal(ResponseState.Submitted, (await consultation.Get(Caller.Public, none)).Value!.Response);
-        var submission = (await consultation.Submission(Caller.Public, none)).Value!;
+        var submission = (await consultation.GetSubmission(Caller.Public, none)).Value!;
         Assert.Equal(five, submission.Signatories.Select(it => it.Centre.Value).Order(StringComparer.Ordinal));
         Assert.All(submission.Signatories, it => Assert.Equal((Verdict.Sign, submission.At), (it.Verdict, it.At)));
 
-        var file = (await consultation.SubmittedFile(Caller.Public, none)).Value!;
+        var file = (await consultation.GetSubmittedFile(Caller.Public, none)).Value!;
         Assert.Equal(submission.Hash.Value, Convert.ToHexStringLower(SHA256.HashData(file.Content.AsSpan())));
-        Assert.Equal(id, (await silo.Grains.ConsultationQueries.OfFile(submission.Hash, none)).Value);
+        Assert.Equal(id, (await silo.Grains.ConsultationQueries.GetIdBySubmittedFile(submission.Hash, none)).Value);
 
         Assert.Equal(
             UpdateState.Published,
@@ -47,7 +47,7 @@ public sealed class AnsweringInTheDemo
         );
         foreach (var feed in five.Select(it => FeedId.OfCentre(new(it))).Append(FeedId.Joint))
         {
-            Assert.Single(await silo.Grains.FeedQueries.Page(feed, long.MaxValue, 100, none), it =>
+            Assert.Single(await silo.Grains.FeedQueries.ListEntries(feed, long.MaxValue, 100, none), it =>
                 it.Update == submission.Update
             );
         }
@@ -59,10 +59,10 @@ public sealed class AnsweringInTheDemo
     {
         var consultation = silo.Grains.Consultation(await Only(silo, ConsultationState.Open));
         var editor = TestCaller.Editor(new OrganisationId("eksempel-mjosa"));
-        var response = (await consultation.Response(editor, none)).Value!;
+        var response = (await consultation.GetResponse(editor, none)).Value!;
         Assert.Equal((ResponseState.Drafting, 2), (response.State, response.Sections.Length));
-        Assert.Equal("response.not_found", (await consultation.Response(Caller.Public, none)).Refusal?.Code);
-        Assert.Equal("submission.not_found", (await consultation.Submission(Caller.Public, none)).Refusal?.Code);
+        Assert.Equal("response.not_found", (await consultation.GetResponse(Caller.Public, none)).Refusal?.Code);
+        Assert.Equal("submission.not_found", (await consultation.GetSubmission(Caller.Public, none)).Refusal?.Code);
     }
 
     private static async Task<ConsultationId> Only(SiloHost silo, ConsultationState state) =>

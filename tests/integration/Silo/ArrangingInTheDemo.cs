@@ -72,7 +72,7 @@ public sealed class ArrangingInTheDemo
                 "Hvordan kan brukerstyring bidra til meningsfull aktivitet, tilhørighet og mestring?",
                 "Hva er mulig hos oss for å få til god brukerstyring?",
             ],
-            (await silo.Grains.Proceedings(reported).GroupWork(Caller.Public, none)).Value.Select(it => it.Title)
+            (await silo.Grains.Minutes(reported).ListGroupWork(Caller.Public, none)).Value.Select(it => it.Title)
         );
         Assert.Equal(
             2,
@@ -99,7 +99,7 @@ public sealed class ArrangingInTheDemo
         Assert.True(open.Starts > TestClock.Now.AddDays(80));
         foreach (var feed in examples.Select(it => FeedId.OfCentre(new(it))).Append(FeedId.Joint).Append(FeedId.All))
         {
-            var page = await silo.Grains.FeedQueries.Page(feed, long.MaxValue, 100, none);
+            var page = await silo.Grains.FeedQueries.ListEntries(feed, long.MaxValue, 100, none);
             Assert.Equal(ActivityAnnouncement.IdFor(open.Id), page[0].Update);
             Assert.Equal(
                 1,

@@ -33,7 +33,7 @@ public sealed class ClosingANetwork
             new NetworkProfile(NetworkKind.Learning, "Rogaland", [], null, DateOnly.Parse(day, null)),
             DateTimeOffset.Parse(lastMoment, null)
         );
-        Done(await silo.Grains.Network(network).Put(By(Caller.System), profile, none));
+        Done(await silo.Grains.Network(network).SaveProfile(By(Caller.System), profile, none));
         Assert.All(
             await Sync(
                 silo,
@@ -67,7 +67,7 @@ public sealed class ClosingANetwork
         Done(
             await silo
                 .Grains.Network(network)
-                .Put(By(Caller.System), profile with { To = profile.To!.Value.AddDays(1) }, none)
+                .SaveProfile(By(Caller.System), profile with { To = profile.To!.Value.AddDays(1) }, none)
         );
         Assert.All((await Everything(silo, "later")).Where(it => it.What != "profile"), it =>
             Assert.Equal((it.What, null), (it.What, it.Code))
@@ -89,8 +89,8 @@ public sealed class ClosingANetwork
         Caller Leader(string member) => TestCaller.Leader(new OrganisationId(member));
         if (round == "before")
         {
-            Done(await Of("klepp").Invite(By(coordinator), "member", none));
-            Done(await Of("time").Apply(By(Leader("time")), "member", none));
+            Done(await Of("klepp").InviteOrganisation(By(coordinator), "member", none));
+            Done(await Of("time").ApplyForMembership(By(Leader("time")), "member", none));
             Done(await Draft("drafted"));
             Done(await Draft("asked"));
         }
@@ -102,19 +102,19 @@ public sealed class ClosingANetwork
                 "invite",
                 Code(
                     await Of(round == "later" ? "sagatun" : "napha")
-                        .Invite(By(coordinator), round == "after" ? "supporter" : "member", none)
+                        .InviteOrganisation(By(coordinator), round == "after" ? "supporter" : "member", none)
                 )
             ),
             (
                 "apply",
-                Code(await Of("baerum").Apply(By(Leader("baerum")), round == "before" ? "member" : "observer", none))
+                Code(await Of("baerum").ApplyForMembership(By(Leader("baerum")), round == "before" ? "member" : "observer", none))
             ),
             (
                 "list",
                 Code(
                     await silo
                         .Grains.MembershipSync(network, By(coordinator, out var list))
-                        .Sync(list, [new(new("varres"), round == "before" ? "supporter" : "member", null)], none)
+                        .SyncMembers(list, [new(new("varres"), round == "before" ? "supporter" : "member", null)], none)
                 )
             ),
             ("write", Code(await Draft(round))),
@@ -131,7 +131,7 @@ public sealed class ClosingANetwork
         {
             codes.Add(("accept an invitation", Code(await Of("klepp").Accept(By(Leader("klepp")), null, none))));
             codes.Add(("accept an application", Code(await Of("time").Accept(By(coordinator), null, none))));
-            codes.Add(("leave", Code(await Of("varres").Leave(By(Leader("varres")), none))));
+            codes.Add(("leave", Code(await Of("varres").End(By(Leader("varres")), none))));
             codes.Add(
                 (
                     "join with an update",
@@ -152,7 +152,7 @@ public sealed class ClosingANetwork
                     Code(
                         await silo
                             .Grains.Network(network)
-                            .Put(By(coordinator), new(NetworkKind.Learning, "R", [], null, new(2026, 1, 1)), none)
+                            .SaveProfile(By(coordinator), new(NetworkKind.Learning, "R", [], null, new(2026, 1, 1)), none)
                     )
                 )
             );
@@ -175,7 +175,7 @@ public sealed class ClosingANetwork
     }
 
     private static async Task<IReadOnlyList<SyncedMember>> Sync(SiloHost silo, Caller by, params SyncEntry[] entries) =>
-        Done(await silo.Grains.MembershipSync(network, By(by, out var command)).Sync(command, [.. entries], none));
+        Done(await silo.Grains.MembershipSync(network, By(by, out var command)).SyncMembers(command, [.. entries], none));
 
     private static Command By(Caller by) => new(by, $"command-{Interlocked.Increment(ref commands)}", "");
 

@@ -26,7 +26,7 @@ public sealed class EndingPins
         Assert.Equal(["upd-pinned00002", "upd-pinned00001"], before.Pinned.Select(it => it.Update.Value));
 
         clock.Now = due;
-        var after = await silo.Grains.Feed(feed).WaitForChange(before.Version, none);
+        var after = await silo.Grains.Feed(feed).GetNewestEntriesWhenChanged(before.Version, none);
 
         Assert.Equal(["upd-pinned00002"], after!.Pinned.Select(it => it.Update.Value));
         Assert.Contains(after.Entries, it => it.Update == update && it.PinnedUntil is null);
@@ -65,7 +65,7 @@ public sealed class EndingPins
         Assert.Empty((await silo.Grains.Feed(feed).GetNewestEntries(none)).Pinned);
         Assert.Equal(
             "feed.no_entry",
-            (await silo.Grains.Feed(feed).Pin(By("again"), update, new(TestClock.Now.AddDays(1), null), none))
+            (await silo.Grains.Feed(feed).PinEntry(By("again"), update, new(TestClock.Now.AddDays(1), null), none))
                 .Refusal
                 ?.Code
         );
@@ -79,13 +79,13 @@ public sealed class EndingPins
         await using var silo = await SiloHost.Start(database);
         var (update, until) = (await Publish(silo, "upd-pinned00005"), TestClock.Now.AddDays(1));
         await Pin(silo, update, until);
-        var again = await silo.Grains.Feed(feed).Pin(By("same"), update, new(until, null), none);
+        var again = await silo.Grains.Feed(feed).PinEntry(By("same"), update, new(until, null), none);
         Assert.Equal((until, false), (again.Value!.Until, again.Replayed));
-        await silo.Grains.Feed(feed).Unpin(By("off"), update, none).Succeeds();
+        await silo.Grains.Feed(feed).UnpinEntry(By("off"), update, none).Succeeds();
 
         foreach (var command in new[] { $"pin-{update}", "same" })
         {
-            var repeated = await silo.Grains.Feed(feed).Pin(By(command), update, new(until, null), none);
+            var repeated = await silo.Grains.Feed(feed).PinEntry(By(command), update, new(until, null), none);
             Assert.Equal((until, true), (repeated.Value!.Until, repeated.Replayed));
         }
 
@@ -102,7 +102,7 @@ public sealed class EndingPins
 
     private static async Task<FeedPin> Pin(SiloHost silo, UpdateId update, DateTimeOffset until)
     {
-        var outcome = await silo.Grains.Feed(feed).Pin(By($"pin-{update}"), update, new(until, null), none);
+        var outcome = await silo.Grains.Feed(feed).PinEntry(By($"pin-{update}"), update, new(until, null), none);
         Assert.True(outcome.Succeeded, outcome.Refusal?.Code);
         return outcome.Value;
     }

@@ -23,7 +23,7 @@ public sealed class ErasingPeople
         await using var silo = await SiloHost.Start(database);
         var grain = silo.Grains.Person(person);
         await grain.Register(new(Caller.System, "register", digest), details, CancellationToken.None).Succeeds();
-        await grain.Grant(new(Caller.System, "grant", ""), kbt, Role.Editor, CancellationToken.None).Succeeds();
+        await grain.GrantRole(new(Caller.System, "grant", ""), kbt, Role.Editor, CancellationToken.None).Succeeds();
         Assert.Equal(["command", "person"], await Traces(silo));
 
         Assert.Null((await grain.Erase(new(Caller.System, "erase", "e"), CancellationToken.None)).Value!.Details);

@@ -61,13 +61,13 @@ public class ErasingPlacesAndLinks
             NewConsultation added = new(Sagatun, profile, new(TestClock.Now.AddDays(90), null), PlanRule.Usual);
             await grain.Create(By(), added, default).Succeeds();
             await grain
-                .Change(By(), null, ConsultationChange.None with { Documents = [wrong, kept] }, default)
+                .Edit(By(), null, ConsultationChange.None with { Documents = [wrong, kept] }, default)
                 .Succeeds();
-            await grain.Change(By(), null, ConsultationChange.None with { Reference = "26/1" }, default).Succeeds();
+            await grain.Edit(By(), null, ConsultationChange.None with { Reference = "26/1" }, default).Succeeds();
             Assert.DoesNotContain("journal", await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
             Assert.Contains(Name, await AuditOf(silo), StringComparison.Ordinal);
 
-            await grain.Change(By(), null, ConsultationChange.None with { Documents = [kept] }, default).Succeeds();
+            await grain.Edit(By(), null, ConsultationChange.None with { Documents = [kept] }, default).Succeeds();
 
             Assert.DoesNotContain(Name, await AuditOf(silo), StringComparison.Ordinal);
             await AssertErasedAndRebuiltTheSame(silo, "consultation_row");

@@ -143,10 +143,10 @@ public sealed class ErasingTextsOfEvents
             var centreGrain = silo.Grains.Centre(kbt);
             for (var i = 0; i < 99; i++)
             {
-                Done(await centreGrain.Put(Asks($"put-{i}"), centre with { Summary = $"{Name} {i}" }, none));
+                Done(await centreGrain.SaveProfile(Asks($"put-{i}"), centre with { Summary = $"{Name} {i}" }, none));
             }
 
-            Done(await centreGrain.Put(Asks("correct"), centre, none));
+            Done(await centreGrain.SaveProfile(Asks("correct"), centre, none));
             Assert.Equal(["content", "grain_state"], await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
 
             Assert.Equal(
@@ -166,7 +166,7 @@ public sealed class ErasingTextsOfEvents
             Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
             for (var i = 0; i < 101; i++)
             {
-                Done(await centreGrain.Put(Asks($"later-{i}"), centre with { Summary = $"Nr. {i}" }, none));
+                Done(await centreGrain.SaveProfile(Asks($"later-{i}"), centre with { Summary = $"Nr. {i}" }, none));
             }
 
             await Waiting.Until(async () =>
@@ -188,7 +188,7 @@ public sealed class ErasingTextsOfEvents
         for (var i = 0; i < 205; i++)
         {
             Done(
-                await centreGrain.Put(
+                await centreGrain.SaveProfile(
                     Asks($"put-{i}"),
                     centre with
                     {
@@ -199,7 +199,7 @@ public sealed class ErasingTextsOfEvents
             );
         }
 
-        Done(await centreGrain.Put(Asks("correct"), centre, none));
+        Done(await centreGrain.SaveProfile(Asks("correct"), centre, none));
         Assert.True(InFiles(database));
 
         Done(await centreGrain.RedactEarlierProfiles(Asks("redact"), "Et navn", none));
@@ -213,16 +213,16 @@ public sealed class ErasingTextsOfEvents
         await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         var centreGrain = silo.Grains.Centre(kbt);
-        Done(await centreGrain.Put(Asks("name"), centre with { Name = Name }, none));
-        var then = await silo.Grains.ChangeQueries.Last(none);
-        Done(await centreGrain.Put(Asks("correct"), centre, none));
+        Done(await centreGrain.SaveProfile(Asks("name"), centre with { Name = Name }, none));
+        var then = await silo.Grains.ChangeQueries.GetLastPosition(none);
+        Done(await centreGrain.SaveProfile(Asks("correct"), centre, none));
 
         Done(await centreGrain.RedactEarlierProfiles(Asks("redact"), "Et navn", none));
 
         Assert.Equal("KBT", (await Exported(then)).Single().Profile.Name);
 
         async Task<IEnumerable<CentreView>> Exported(long position) =>
-            (await silo.Grains.ExportQueries.Read<CentreView>(new(position, "", null), none)).Items.Where(it =>
+            (await silo.Grains.ExportQueries.ListResources<CentreView>(new(position, "", null), none)).Items.Where(it =>
                 it.Id == kbt
             );
     }

@@ -136,15 +136,15 @@ public sealed class KeepingDeadlines
         AssertSucceeded(
             await silo
                 .Grains.Consultation(consultationId)
-                .Change(CommandBy(Kbt), null, new(null, null, null, new(to, null), null, null, null), none)
+                .Edit(CommandBy(Kbt), null, new(null, null, null, new(to, null), null, null, null), none)
         );
 
     private static async Task<ResponseState> Response(SiloHost silo, ConsultationId consultationId) =>
-        AssertSucceeded(await silo.Grains.Consultation(consultationId).Response(Leader(Kbt), none)).State;
+        AssertSucceeded(await silo.Grains.Consultation(consultationId).GetResponse(Leader(Kbt), none)).State;
 
     private static async Task<string[]> Notices(SiloHost silo, ConsultationId of, OrganisationId centre) =>
         [
-            .. AssertSucceeded(await silo.Grains.CentreQueries.Notices(Leader(centre), centre, null, 100, none))
+            .. AssertSucceeded(await silo.Grains.CentreQueries.ListNotices(Leader(centre), centre, null, 100, none))
                 .Where(it => it.Consultation == of)
                 .Select(it => it.Type),
         ];

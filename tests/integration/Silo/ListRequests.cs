@@ -4,15 +4,16 @@ using NetworkBackend.Audit;
 using NetworkBackend.Centres;
 using NetworkBackend.Changes;
 using NetworkBackend.Consultations;
+using NetworkBackend.CrisisHelp;
 using NetworkBackend.Evaluations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Files;
-using NetworkBackend.Intake;
+using NetworkBackend.Imports;
 using NetworkBackend.Keys;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Pages;
 using NetworkBackend.Persons;
 using NetworkBackend.Pictures;
@@ -20,9 +21,9 @@ using NetworkBackend.Search;
 using NetworkBackend.Selections;
 using NetworkBackend.SiteSearch;
 using NetworkBackend.Sources;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Updates;
 using NetworkBackend.Versions;
-using NetworkBackend.Waiting;
 using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Tests.Silo;
@@ -48,10 +49,10 @@ internal static class ListRequests
     /// <summary>Every list, as those who ask for it do.</summary>
     public static readonly (Type By, string What, Func<IGrainFactory, Task> Ask)[] Asked =
     [
-        (typeof(IDoorQueries), "summaries", it => it.DoorQueries.Summaries(Owner, Noon, none)),
-        (typeof(IProgrammeQueries), "today", it => it.ProgrammeQueries.Today(reader, Owner, none)),
+        (typeof(IOpeningHoursQueries), "summaries", it => it.DoorQueries.ListSummaries(Owner, Noon, none)),
+        (typeof(IProgrammeQueries), "today", it => it.ProgrammeQueries.GetToday(reader, Owner, none)),
         (typeof(IChangeQueries), "the last of some types", it =>
-            it.ChangeQueries.LastOf(["centre.changed", "update.published"], none)
+            it.ChangeQueries.GetLastPositionOfTypes(["centre.changed", "update.published"], none)
         ),
         (typeof(ICentreQueries), "all", it => it.CentreQueries.List(null, null, false, "o0500", PageSize, none)),
         (typeof(ICentreQueries), "of a kind", it =>
@@ -63,11 +64,11 @@ internal static class ListRequests
         (typeof(ICentreQueries), "of both", it =>
             it.CentreQueries.List(CentreKind.Local, "nowhere", false, null, PageSize, none)
         ),
-        (typeof(ICentreQueries), "notices", it => it.CentreQueries.Notices(reader, Owner, null, PageSize, none)),
+        (typeof(ICentreQueries), "notices", it => it.CentreQueries.ListNotices(reader, Owner, null, PageSize, none)),
         (typeof(ICentreQueries), "notices, far on", it =>
-            it.CentreQueries.Notices(reader, Owner, new(1500, "response.begun"), PageSize, none)
+            it.CentreQueries.ListNotices(reader, Owner, new(1500, "response.begun"), PageSize, none)
         ),
-        (typeof(ICentreQueries), "missing", it => it.CentreQueries.Missing([Owner], none)),
+        (typeof(ICentreQueries), "missing", it => it.CentreQueries.ListUnknownIds([Owner], none)),
         Audit("page one", Caller.System, Everything),
         Audit("a page far back", Caller.System, Everything, 500),
         Audit("of a stream", Caller.System, Everything with { Stream = "feed/all" }, 1500),
@@ -80,26 +81,26 @@ internal static class ListRequests
         Audit("of a person, as a leader", leader, Everything with { Person = new("per-00000001") }),
         Audit("of a stream, as a leader", leader, Everything with { Stream = "update/upd-00000001" }),
         Audit("of another's stream, as a leader", leader, Everything with { Stream = "update/upd-00000002" }),
-        (typeof(IChangeQueries), "all", it => it.ChangeQueries.After(1000, [], PageSize, none)),
-        (typeof(IChangeQueries), "of a type", it => it.ChangeQueries.After(0, ["type-1"], PageSize, none)),
+        (typeof(IChangeQueries), "all", it => it.ChangeQueries.ListPublicAfter(1000, [], PageSize, none)),
+        (typeof(IChangeQueries), "of a type", it => it.ChangeQueries.ListPublicAfter(0, ["type-1"], PageSize, none)),
         (typeof(IChangeQueries), "of types", it =>
-            it.ChangeQueries.After(1000, ["type-1", "nope", "type-2"], PageSize, none)
+            it.ChangeQueries.ListPublicAfter(1000, ["type-1", "nope", "type-2"], PageSize, none)
         ),
-        (typeof(IChangeQueries), "of no type", it => it.ChangeQueries.After(0, ["nope"], PageSize, none)),
+        (typeof(IChangeQueries), "of no type", it => it.ChangeQueries.ListPublicAfter(0, ["nope"], PageSize, none)),
         (typeof(IChangeQueries), "the last of each thing", it =>
-            it.ChangeQueries.Read(new(1000, [], null, true, PageSize), none)
+            it.ChangeQueries.ListBySelection(new(1000, [], null, true, PageSize), none)
         ),
         (typeof(IChangeQueries), "the last of each thing, of types", it =>
-            it.ChangeQueries.Read(new(0, ["type-1", "type-2"], null, true, PageSize), none)
+            it.ChangeQueries.ListBySelection(new(0, ["type-1", "type-2"], null, true, PageSize), none)
         ),
         (typeof(IChangeQueries), "for members", it =>
-            it.ChangeQueries.Read(new(1000, [], new("net-1"), false, PageSize), none)
+            it.ChangeQueries.ListBySelection(new(1000, [], new("net-1"), false, PageSize), none)
         ),
         (typeof(IChangeQueries), "for members, the last of each thing, of a type", it =>
-            it.ChangeQueries.Read(new(0, ["type-1"], new("net-1"), true, PageSize), none)
+            it.ChangeQueries.ListBySelection(new(0, ["type-1"], new("net-1"), true, PageSize), none)
         ),
         (typeof(IExportQueries), "beyond the last", it =>
-            it.ExportQueries.Read<CentreView>(new(1500, "o9999", null), none)
+            it.ExportQueries.ListResources<CentreView>(new(1500, "o9999", null), none)
         ),
         Activities("page one", Caller.Public, all),
         Activities("a page far back", Caller.Public, all, new(Noon.AddMinutes(200), new("act-00000200"))),
@@ -180,36 +181,36 @@ internal static class ListRequests
         ),
         Consultations("of one's own centre that are open", ConsultationState.Open, Owner, null, reader),
         (typeof(IConsultationQueries), "of a file", it =>
-            it.ConsultationQueries.OfFile(new(new string('a', 64)), none)
+            it.ConsultationQueries.GetIdBySubmittedFile(new(new string('a', 64)), none)
         ),
         (typeof(IFeedQueries), "all", it => it.FeedQueries.List(Caller.Public, "f0500", PageSize, none)),
         (typeof(IFeedQueries), "all, as a reader", it => it.FeedQueries.List(reader, "f0500", PageSize, none)),
-        (typeof(IFeedQueries), "page one", it => it.FeedQueries.Page(FeedId.All, long.MaxValue, PageSize, none)),
+        (typeof(IFeedQueries), "page one", it => it.FeedQueries.ListEntries(FeedId.All, long.MaxValue, PageSize, none)),
         (typeof(IFeedQueries), "the newest stories", it =>
-            it.FeedQueries.NewestWithoutActivities([FeedId.All, FeedId.Joint], PageSize, none)
+            it.FeedQueries.ListNewestWithoutActivities([FeedId.All, FeedId.Joint], PageSize, none)
         ),
         (typeof(IFeedQueries), "a page of stories", it =>
-            it.FeedQueries.Read(new(FeedId.All, Selection.All, null, PageSize) { WithoutActivities = true }, none)
+            it.FeedQueries.GetPage(new(FeedId.All, Selection.All, null, PageSize) { WithoutActivities = true }, none)
         ),
-        (typeof(IFeedQueries), "a page far back", it => it.FeedQueries.Page(FeedId.All, 500, PageSize, none)),
-        (typeof(ISyndicationQueries), "a document", it => it.SyndicationQueries.Document(FeedId.All, PageSize, none)),
-        (typeof(ISyndicationQueries), "an archive", it => it.SyndicationQueries.Archive(FeedId.All, 1, none)),
+        (typeof(IFeedQueries), "a page far back", it => it.FeedQueries.ListEntries(FeedId.All, 500, PageSize, none)),
+        (typeof(ISyndicationQueries), "a document", it => it.SyndicationQueries.GetSubscriptionDocument(FeedId.All, PageSize, none)),
+        (typeof(ISyndicationQueries), "an archive", it => it.SyndicationQueries.GetArchive(FeedId.All, 1, none)),
         (typeof(ISyndicationQueries), "a page far back", it =>
-            it.SyndicationQueries.Read(new(FeedId.All, Selection.All, new(500), PageSize), FeedExtras.None, none)
+            it.SyndicationQueries.GetPage(new(FeedId.All, Selection.All, new(500), PageSize), FeedExtras.None, none)
         ),
         (typeof(ISyndicationQueries), "of a selection", it =>
-            it.SyndicationQueries.Read(
+            it.SyndicationQueries.GetPage(
                 new(FeedId.All, ofCentre with { Topics = ["hope"] }, null, PageSize),
                 FeedExtras.None,
                 none
             )
         ),
-        (typeof(ISyndicationQueries), "an entry", it => it.SyndicationQueries.Entry(new("upd-00000001"), none)),
+        (typeof(ISyndicationQueries), "an entry", it => it.SyndicationQueries.GetEntry(new("upd-00000001"), none)),
         (typeof(ISyndicationQueries), "names", it =>
-            it.SyndicationQueries.Named(FeedId.OfCentre(new("o0500")), PageSize, none)
+            it.SyndicationQueries.ListNamedFeeds(FeedId.OfCentre(new("o0500")), PageSize, none)
         ),
         (typeof(ISyndicationQueries), "names, after the centres", it =>
-            it.SyndicationQueries.Named(FeedId.OfNetwork(new("n0500")), PageSize, none)
+            it.SyndicationQueries.ListNamedFeeds(FeedId.OfNetwork(new("n0500")), PageSize, none)
         ),
         (typeof(IExternalUpdateQueries), "of an owner", it =>
             it.ExternalUpdateQueries.List(leader, Owner, null, PageSize, none)
@@ -220,59 +221,59 @@ internal static class ListRequests
         ),
         (typeof(IMemberQueries), "all", it => it.MemberQueries.List(null, "o0500", PageSize, none)),
         (typeof(IMemberQueries), "of no kind", it => it.MemberQueries.List("nope", null, PageSize, none)),
-        (typeof(IMemberQueries), "missing", it => it.MemberQueries.Missing([Owner, new("nobody")], none)),
+        (typeof(IMemberQueries), "missing", it => it.MemberQueries.ListUnknownIds([Owner, new("nobody")], none)),
         (typeof(INetworkQueries), "all", it => it.NetworkQueries.List("n0500", PageSize, none)),
         (typeof(INetworkQueries), "members", it =>
-            it.NetworkQueries.Members(new("net-1"), new(null, null), "o0500", PageSize, none)
+            it.NetworkQueries.ListMembershipsOfNetwork(new("net-1"), new(null, null), "o0500", PageSize, none)
         ),
         (typeof(INetworkQueries), "a member", it =>
-            it.NetworkQueries.MembershipSeenBy(Caller.System, new("net-1"), new("nobody"), none)
+            it.NetworkQueries.GetMembership(Caller.System, new("net-1"), new("nobody"), none)
         ),
         (typeof(INetworkQueries), "members who are invited", it =>
-            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Invited, null), null, PageSize, none)
+            it.NetworkQueries.ListMembershipsOfNetwork(new("net-1"), new(MembershipState.Invited, null), null, PageSize, none)
         ),
         (typeof(INetworkQueries), "members who are active, far on", it =>
-            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Active, null), "o1500", PageSize, none)
+            it.NetworkQueries.ListMembershipsOfNetwork(new("net-1"), new(MembershipState.Active, null), "o1500", PageSize, none)
         ),
         (typeof(INetworkQueries), "members of no such role", it =>
-            it.NetworkQueries.Members(new("net-1"), new(null, "supporter"), null, PageSize, none)
+            it.NetworkQueries.ListMembershipsOfNetwork(new("net-1"), new(null, "supporter"), null, PageSize, none)
         ),
         (typeof(INetworkQueries), "members of both", it =>
-            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Invited, "coordinator"), null, PageSize, none)
+            it.NetworkQueries.ListMembershipsOfNetwork(new("net-1"), new(MembershipState.Invited, "coordinator"), null, PageSize, none)
         ),
         (typeof(INetworkQueries), "who took part", it =>
-            it.NetworkQueries.Participants(new("net-1"), null, PageSize, none)
+            it.NetworkQueries.ListParticipants(new("net-1"), null, PageSize, none)
         ),
         (typeof(INetworkQueries), "who took part, far on", it =>
-            it.NetworkQueries.Participants(new("net-0"), "o1500", PageSize, none)
+            it.NetworkQueries.ListParticipants(new("net-0"), "o1500", PageSize, none)
         ),
-        (typeof(INetworkQueries), "figures", it => it.NetworkQueries.Figures(new("net-1"), none)),
+        (typeof(INetworkQueries), "figures", it => it.NetworkQueries.GetStatistics(new("net-1"), none)),
         (typeof(INetworkQueries), "what they are to an organisation in many", it =>
-            it.NetworkQueries.Standings([new("n0001"), new("n0002")], new("everywhere"), none)
+            it.NetworkQueries.ListStandings([new("n0001"), new("n0002")], new("everywhere"), none)
         ),
-        (typeof(ICentreQueries), "closed ones", it => it.CentreQueries.Closed([Owner], none)),
-        (typeof(INetworkQueries), "missing", it => it.NetworkQueries.Missing([new("net-1")], none)),
+        (typeof(ICentreQueries), "closed ones", it => it.CentreQueries.ListClosedIds([Owner], none)),
+        (typeof(INetworkQueries), "missing", it => it.NetworkQueries.ListUnknownIds([new("net-1")], none)),
         (typeof(INetworkQueries), "who is a member", it =>
             it.NetworkQueries.IsMember([new("net-1"), new("nope")], Owner, none)
         ),
-        (typeof(INetworkQueries), "who coordinates", it => it.NetworkQueries.Coordinates(new("net-1"), Owner, none)),
+        (typeof(INetworkQueries), "who coordinates", it => it.NetworkQueries.IsCoordinator(new("net-1"), Owner, none)),
         (typeof(IPictureQueries), "some", it =>
-            it.PictureQueries.Find([new("pic-00000001"), new("pic-00000002")], none)
+            it.PictureQueries.ListByIds([new("pic-00000001"), new("pic-00000002")], none)
         ),
         (typeof(IPictureQueries), "who may see some", it =>
-            it.PictureQueries.Audiences([new("pic-00000001"), new("pic-00000002")], none)
+            it.PictureQueries.ListAudiences([new("pic-00000001"), new("pic-00000002")], none)
         ),
-        (typeof(IPictureQueries), "an erased copy", it => it.PictureQueries.FindErasedCopy(new(Owner, "00"), none)),
-        (typeof(IPictureQueries), "a file", it => it.PictureQueries.File(new("pic-00000001"), 480, none)),
+        (typeof(IPictureQueries), "an erased copy", it => it.PictureQueries.GetErasedCopy(new(Owner, "00"), none)),
+        (typeof(IPictureQueries), "a file", it => it.PictureQueries.GetFile(new("pic-00000001"), 480, none)),
         (typeof(IFileQueries), "a centre's", it =>
-            it.FileQueries.OfOwner(Owner, [new("fil-00000001"), new("fil-00000002")], none)
+            it.FileQueries.ListByOwner(Owner, [new("fil-00000001"), new("fil-00000002")], none)
         ),
         (typeof(IFileQueries), "one to send", it =>
-            it.FileQueries.Serve(Caller.Public, new("fil-00000001"), null, none)
+            it.FileQueries.GetServedFile(Caller.Public, new("fil-00000001"), null, none)
         ),
-        (typeof(IFileQueries), "texts", it => it.FileQueries.Texts([new("fil-00000001")], none)),
-        (typeof(IFileQueries), "properties", it => it.FileQueries.Properties([new("fil-00000001")], none)),
-        (typeof(IFileQueries), "a part", it => it.FileQueries.Part(new("fil-00000001"), 0, none)),
+        (typeof(IFileQueries), "texts", it => it.FileQueries.ListTexts([new("fil-00000001")], none)),
+        (typeof(IFileQueries), "properties", it => it.FileQueries.ListProperties([new("fil-00000001")], none)),
+        (typeof(IFileQueries), "a part", it => it.FileQueries.GetPart(new("fil-00000001"), 0, none)),
         (typeof(IOfferingQueries), "of a centre", it =>
             it.OfferingQueries.List(Caller.Public, Owner, null, PageSize, none)
         ),
@@ -284,17 +285,17 @@ internal static class ListRequests
         (typeof(ISourceQueries), "of a centre, far on", it =>
             it.SourceQueries.List(reader, Owner, "src-00001500", PageSize, none)
         ),
-        (typeof(IIntakeQueries), "proposals", it => it.IntakeQueries.Proposals(reader, Owner, 0, PageSize, none)),
-        (typeof(IIntakeQueries), "proposals, far on", it =>
-            it.IntakeQueries.Proposals(reader, Owner, 1500, PageSize, none)
+        (typeof(INewsImportQueries), "proposals", it => it.IntakeQueries.ListMergeProposals(reader, Owner, 0, PageSize, none)),
+        (typeof(INewsImportQueries), "proposals, far on", it =>
+            it.IntakeQueries.ListMergeProposals(reader, Owner, 1500, PageSize, none)
         ),
         (typeof(ISearchQueries), "as a member of networks", it =>
-            it.SearchQueries.Find(reader, new() { Words = "senter" }, null, PageSize, none)
+            it.SearchQueries.ListMatches(reader, new() { Words = "senter" }, null, PageSize, none)
         ),
         (typeof(ISiteSearchQueries), "near a town", it =>
-            it.SiteSearchQueries.Answer(new("tur hamar", Place: null, Noon), none)
+            it.SiteSearchQueries.GetResults(new("tur hamar", Place: null, Noon), none)
         ),
-        (typeof(IPersonQueries), "staff", it => it.PersonQueries.Staff(reader, Owner, "per-00000100", PageSize, none)),
+        (typeof(IPersonQueries), "staff", it => it.PersonQueries.ListStaff(reader, Owner, "per-00000100", PageSize, none)),
         (typeof(IWebhookQueries), "all, far on", it =>
             it.WebhookQueries.List(Caller.System, null, "w1500", PageSize, none)
         ),
@@ -302,9 +303,9 @@ internal static class ListRequests
             it.WebhookQueries.List(leader, Owner, null, PageSize, none)
         ),
         (typeof(IVersionQueries), "the last author", it =>
-            it.VersionQueries.LastAuthor(leader, "centre", "o0500", none)
+            it.VersionQueries.GetLastAuthor(leader, "centre", "o0500", none)
         ),
-        (typeof(IWaitingQueries), "all", it => it.WaitingQueries.List(reader, Owner, null, PageSize, none)),
+        (typeof(IStaffTaskQueries), "all", it => it.WaitingQueries.List(reader, Owner, null, PageSize, none)),
         StaffUpdates("page one", null),
         StaffUpdates("far back", null, new(Noon.AddMinutes(200), new("upd-00000200"))),
         StaffUpdates("published", UpdateStatus.Published),
@@ -423,12 +424,12 @@ internal static class ListRequests
         string what,
         ComparisonFilter filter,
         ActivityCursor? before = null
-    ) => (typeof(IEvaluationQueries), what, it => it.EvaluationQueries.Compare(filter, before, PageSize, none));
+    ) => (typeof(IEvaluationQueries), what, it => it.EvaluationQueries.ListResultsForQuestion(filter, before, PageSize, none));
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) Attendance(
         string what,
         AttendanceFilter filter
-    ) => (typeof(IActivityQueries), $"attendance {what}", it => it.ActivityQueries.Attendance(filter, none));
+    ) => (typeof(IActivityQueries), $"attendance {what}", it => it.ActivityQueries.ListAttendanceCounts(filter, none));
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) Audit(
         string what,

@@ -1,6 +1,6 @@
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
@@ -20,7 +20,7 @@ public sealed class LookingAtTheWall
         await using var silo = await SiloHost.Start(database);
         await silo
             .Grains.Centre(quiet)
-            .Put(Operator("quiet"), new(CentreKind.Local, "Stille", null, null, null, null, [], [], null), none)
+            .SaveProfile(Operator("quiet"), new(CentreKind.Local, "Stille", null, null, null, null, [], [], null), none)
             .Succeeds();
 
         // At noon: forty times 24 hours ago may be another day, where summer time ended in between.
@@ -74,7 +74,7 @@ public sealed class LookingAtTheWall
             ? (wallCentre.Newest?.Update.Value, wallCentre.SilentDays, wallCentre.Name)
             : default;
 
-    private static Task<Wall> Wall(SiloHost silo) => silo.Grains.FeedQueries.Wall(none);
+    private static Task<Wall> Wall(SiloHost silo) => silo.Grains.FeedQueries.GetFrontPage(none);
 
     private static async Task Publish(
         SiloHost silo,

@@ -54,7 +54,7 @@ public sealed class MembersAtOnce
 
         Assert.Empty(wrong);
         Assert.True(happened > Steps, $"seed {Seed}: too little happened to show anything");
-        var rows = (await silo.Grains.NetworkQueries.Members(network, new(null, null), null, 100, none)).ToDictionary(
+        var rows = (await silo.Grains.NetworkQueries.ListMembershipsOfNetwork(network, new(null, null), null, 100, none)).ToDictionary(
             it => it.Member
         );
         Assert.All(states, it =>
@@ -141,8 +141,8 @@ public sealed class MembersAtOnce
     /// <summary>The figures that are kept are those that counting gives.</summary>
     private static async Task AssertCounts(SiloHost silo)
     {
-        var participants = await silo.Grains.NetworkQueries.Participants(network, null, 100, none);
-        var figures = await silo.Grains.NetworkQueries.Figures(network, none);
+        var participants = await silo.Grains.NetworkQueries.ListParticipants(network, null, 100, none);
+        var figures = await silo.Grains.NetworkQueries.GetStatistics(network, none);
         Assert.Equal(
             participants.CountBy(it => it.Role).Select(it => (it.Key, (long)it.Value)).Order(),
             figures.Roles.Select(it => (it.Key, it.Value)).Order()
@@ -172,14 +172,14 @@ public sealed class MembersAtOnce
             await (
                 random.Next(7) switch
                 {
-                    0 => membership.Invite(command, role, none),
-                    1 => membership.Apply(command, role, none),
+                    0 => membership.InviteOrganisation(command, role, none),
+                    1 => membership.ApplyForMembership(command, role, none),
                     2 or 3 => membership.Accept(command, null, none),
-                    4 or 5 => membership.Leave(command, none),
+                    4 or 5 => membership.End(command, none),
                     _ => (Task)
                         grains
                             .MembershipSync(network, command)
-                            .Sync(
+                            .SyncMembers(
                                 command,
                                 [
                                     .. organisations

@@ -24,7 +24,7 @@ public sealed class PublishingOnTime
         Assert.True(meanwhile.Version == before.Version, "an update was published before its time");
 
         clock.Now = due;
-        var after = await silo.Grains.Feed(FeedId.All).WaitForChange(before.Version, none);
+        var after = await silo.Grains.Feed(FeedId.All).GetNewestEntriesWhenChanged(before.Version, none);
 
         Assert.Equal("upd-ontime0001", after!.Entries[0].Update.Value);
         Assert.Equal(due, after.Entries[0].Published);

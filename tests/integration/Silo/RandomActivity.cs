@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Evaluations;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 
 namespace NetworkBackend.Tests.Silo;
 
@@ -71,8 +71,8 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
         await There.RemoveOrganiser(By(centres[0]), new(centres[2], IsInvitationOnly: false), none).Succeeds();
 
         var part = PartId.OfQuestion(1);
-        await grains.Proceedings(Id).Write(By(centres[0]), part, 0, new("Hva er mulig?", ""), none).Succeeds();
-        await grains.Proceedings(Id).Write(By(centres[1]), part, 1, new("Hva er mulig?", "Mye."), none).Succeeds();
+        await grains.Minutes(Id).WritePart(By(centres[0]), part, 0, new("Hva er mulig?", ""), none).Succeeds();
+        await grains.Minutes(Id).WritePart(By(centres[1]), part, 1, new("Hva er mulig?", "Mye."), none).Succeeds();
         await Evaluate(
             activity with
             {
@@ -102,11 +102,11 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
             new(TestClock.Now.AddDays(1), null),
             3
         );
-        await evaluation.Plan(By(centres[0]), 0, plan, none).Succeeds();
-        foreach (var code in (await evaluation.MakeCodes(By(centres[0]), 5, none)).Value)
+        await evaluation.SavePlan(By(centres[0]), 0, plan, none).Succeeds();
+        foreach (var code in (await evaluation.CreateCodes(By(centres[0]), 5, none)).Value)
         {
             await evaluation
-                .Answer(
+                .SubmitAnswers(
                     By(centres[0]),
                     code,
                     [new("overall", _random.Next(1, 6), null), new("best", null, "Pausene")],
@@ -131,7 +131,7 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
     private Task Step() =>
         _random.Next(12) switch
         {
-            < 6 => There.Register(Of(_random.Next(40)), new(Mode(), _random.Next(1, 3), null, null, null), none),
+            < 6 => There.RegisterParticipant(Of(_random.Next(40)), new(Mode(), _random.Next(1, 3), null, null, null), none),
             6 or 7 => Own((command, id) => There.CancelRegistration(command, new RegistrationCancellation(id), none)),
             8 => Own((command, id) => There.AcceptSeatOffer(command, id, none)),
             9 => Own((command, id) => There.ChooseAttendanceMode(command, id, Mode(), none)),
@@ -161,7 +161,7 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
     private async Task Own(Func<Command, RegistrationId, Task> act)
     {
         var command = Of(_random.Next(40));
-        var own = (await There.OwnRegistrations(command.By, none)).Value;
+        var own = (await There.ListOwnRegistrations(command.By, none)).Value;
         if (!own.IsDefaultOrEmpty)
         {
             await act(command, own[0].Id);

@@ -1,4 +1,4 @@
-using NetworkBackend.Intake;
+using NetworkBackend.Imports;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 
@@ -22,7 +22,7 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
     private readonly Random _random = new(seed);
     private int _commands;
 
-    private IIntakeGrain There => grains.Intake(centre);
+    private INewsImportGrain There => grains.NewsImport(centre);
 
     public async Task Go(int steps)
     {
@@ -37,7 +37,7 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
 
         await grains
             .Source(sources[0])
-            .Change(By(), new("https://example.org/ny.xml", null, null, null, true), none)
+            .Edit(By(), new("https://example.org/ny.xml", null, null, null, true), none)
             .Succeeds();
         await grains.Source(sources[2]).Remove(By(), none).Succeeds();
         await Say($"{stories[0]} Vel møtt.");
@@ -51,7 +51,7 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
             "verdensdagen",
             "Stand på torget i Trondheim på verdensdagen: selvhjelp, vafler og kaffe."
         );
-        Assert.NotEmpty((await grains.IntakeQueries.Proposals(By().By, centre, 0, 10, none)).Value);
+        Assert.NotEmpty((await grains.NewsImportQueries.ListMergeProposals(By().By, centre, 0, 10, none)).Value);
     }
 
     private async Task Step(SourceId[] sources)
@@ -63,7 +63,7 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
                 await Say(stories[_random.Next(stories.Length)]);
                 break;
             case 1:
-                await There.LookForTwins(none);
+                await There.MergeDuplicates(none);
                 break;
             default:
                 await Take(
@@ -76,7 +76,7 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
     }
 
     private async Task Take(SourceId source, string key, string text) =>
-        await There.Take(
+        await There.ImportItem(
             new(
                 source,
                 [$"guid:{source.Value}:{key}", $"text:{text.GetHashCode(StringComparison.Ordinal)}"],

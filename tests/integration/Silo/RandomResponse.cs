@@ -61,9 +61,9 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
     {
         Assert.True(
             (await There.ReturnToDrafting(By(centres[0]), "Til slutt", none)).Succeeded
-                || (await There.Response(By(centres[0]).By, none)).Value!.State == ResponseState.Drafting
+                || (await There.GetResponse(By(centres[0]).By, none)).Value!.State == ResponseState.Drafting
         );
-        foreach (var open in (await There.Amendments(By(centres[0]).By, AmendmentState.Open, 0, 1000, none)).Value)
+        foreach (var open in (await There.ListAmendments(By(centres[0]).By, AmendmentState.Open, 0, 1000, none)).Value)
         {
             await There.RejectAmendment(By(centres[0]), open.Id, "Ikke nå", none).Succeeds();
         }
@@ -112,7 +112,7 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
     private async Task Step()
     {
         var by = centres[_random.Next(centres.Length)];
-        var now = (await There.Response(By(by).By, none)).Value!;
+        var now = (await There.GetResponse(By(by).By, none)).Value!;
         var section = now.Sections[_random.Next(now.Sections.Length)];
         _ = _random.Next(14) switch
         {

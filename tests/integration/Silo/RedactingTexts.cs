@@ -47,15 +47,15 @@ public sealed class RedactingTexts
         );
         Assert.Equal(new[] { unnamed, nynorsk }, redacted.Content.Texts.ToArray());
         Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
-        var first = (await update.Revision(editor, 1, CancellationToken.None)).Value!;
+        var first = (await update.GetRevision(editor, 1, CancellationToken.None)).Value!;
         Assert.Equal((nynorsk, "nb"), (first.Content.Texts.Single(), first.Redacted.Single()));
         Assert.Equal(
             [1, 2],
-            (await update.Revisions(editor, 0, 9, CancellationToken.None)).Value!.Select(it => it.Number)
+            (await update.ListRevisions(editor, 0, 9, CancellationToken.None)).Value!.Select(it => it.Number)
         );
         Assert.Equal(unnamed.Title, (await Shown(silo, FeedId.All)).Single().Texts[0].Title);
         Assert.Null((await silo.Get<JournalVerifier>().Verify(CancellationToken.None)).Break);
-        Assert.Contains(await silo.Grains.ChangeQueries.After(0, ["update.redacted"], 9, CancellationToken.None), it =>
+        Assert.Contains(await silo.Grains.ChangeQueries.ListPublicAfter(0, ["update.redacted"], 9, CancellationToken.None), it =>
             it.Id == id.Value && it.Revision == 1 && it.Deleted
         );
 
@@ -122,7 +122,7 @@ public sealed class RedactingTexts
         var update = silo.Grains.Update(id);
         await Written(update, named, nynorsk);
         Done(await update.Publish(Asks("publish"), CancellationToken.None));
-        await silo.Grains.PublicVersion.Follow(
+        await silo.Grains.PublicVersion.RenewLease(
             "a gateway that does not answer",
             new(Guid.Empty, 0),
             CancellationToken.None
@@ -130,7 +130,7 @@ public sealed class RedactingTexts
 
         var redacting = update.RedactRevision(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None);
         await Waiting.Until(async () =>
-            !(await silo.Grains.ChangeQueries.After(0, ["update.redacted"], 9, CancellationToken.None)).IsEmpty
+            !(await silo.Grains.ChangeQueries.ListPublicAfter(0, ["update.redacted"], 9, CancellationToken.None)).IsEmpty
         );
 
         Assert.Equal(nynorsk, (await update.Get(Caller.Public, CancellationToken.None)).Value!.Content.Texts.Single());

@@ -45,8 +45,8 @@ public sealed class SynchronisingAgain
             .Sync(new(Caller.System, "back", ""), "supporter", null, none);
         var before = await Events(silo);
 
-        var first = await silo.Grains.MembershipSync(network, command).Sync(command, list, none);
-        var again = await silo.Grains.MembershipSync(network, command).Sync(command, list, none);
+        var first = await silo.Grains.MembershipSync(network, command).SyncMembers(command, list, none);
+        var again = await silo.Grains.MembershipSync(network, command).SyncMembers(command, list, none);
 
         Assert.Equal(
             [
@@ -86,7 +86,7 @@ public sealed class SynchronisingAgain
             );
         await silo.Grains.Membership(network, new("kbt")).Sync(new(Caller.System, "down", ""), "member", null, none);
 
-        var results = (await silo.Grains.MembershipSync(network, command).Sync(command, list, none)).Value;
+        var results = (await silo.Grains.MembershipSync(network, command).SyncMembers(command, list, none)).Value;
 
         Assert.All(results, it =>
             Assert.Equal((SyncResult.Refused, "membership.not_coordinator"), (it.Result, it.Code))

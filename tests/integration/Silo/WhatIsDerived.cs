@@ -35,7 +35,7 @@ public sealed class WhatIsDerived
                 CentreProfile profile = new(CentreKind.Regional, $"KBT {i}", null, null, null, null, [], [], null);
                 await silo
                     .Grains.Centre(new("kbt"))
-                    .Put(new(Caller.System, $"renamed-{i}", ""), profile, CancellationToken.None)
+                    .SaveProfile(new(Caller.System, $"renamed-{i}", ""), profile, CancellationToken.None)
                     .Succeeds();
             }
 
@@ -94,7 +94,7 @@ public sealed class WhatIsDerived
             .Succeeds();
         await MirrorAndRenameARegion(silo.Grains);
         await RemoveAnOfferingFromANetwork(silo.Grains);
-        Assert.True(await silo.Grains.Installation.Reached(Caller.System, 0, CancellationToken.None));
+        Assert.True(await silo.Grains.Installation.HasReachedPosition(Caller.System, 0, CancellationToken.None));
         var before = await Rows(silo);
 
         var events = await silo.Get<ReadModelRebuild>().Rebuild(CancellationToken.None);
@@ -165,12 +165,12 @@ public sealed class WhatIsDerived
             .MirrorExternalPost(new(Caller.System, "mirror", ""), post, default)
             .Succeeds();
 
-        var profile = (await grains.CentreQueries.Shown(draft.Owner, default))!.Profile;
+        var profile = (await grains.CentreQueries.GetForDisplay(draft.Owner, default))!.Profile;
         foreach (var region in new[] { "Sør-Trøndelag", "Trøndelag" })
         {
             await grains
                 .Centre(draft.Owner)
-                .Put(new(Caller.System, region, ""), profile with { Region = region }, default)
+                .SaveProfile(new(Caller.System, region, ""), profile with { Region = region }, default)
                 .Succeeds();
         }
     }

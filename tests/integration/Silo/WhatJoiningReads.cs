@@ -29,7 +29,7 @@ public sealed class WhatJoiningReads
         foreach (var id in new[] { "few", "many" })
         {
             NetworkProfile profile = new(NetworkKind.Regional, id, [], null, null);
-            await silo.Grains.Network(new(id)).Put(new(Caller.System, id, ""), profile, none).Succeeds();
+            await silo.Grains.Network(new(id)).SaveProfile(new(Caller.System, id, ""), profile, none).Succeeds();
         }
 
         await Fill(silo.Get<IDatabase>());
@@ -50,23 +50,23 @@ public sealed class WhatJoiningReads
         var sync = By(Caller.System, "sync");
         await grains
             .MembershipSync(network, sync)
-            .Sync(sync, [new(new("sagatun"), "coordinator", null)], none)
+            .SyncMembers(sync, [new(new("sagatun"), "coordinator", null)], none)
             .Succeeds();
-        await grains.Membership(network, new("usn")).Invite(By(Leader("sagatun"), "invite"), "member", none).Succeeds();
+        await grains.Membership(network, new("usn")).InviteOrganisation(By(Leader("sagatun"), "invite"), "member", none).Succeeds();
         await grains.Membership(network, new("usn")).Accept(By(Leader("usn"), "accept"), null, none).Succeeds();
-        await grains.Membership(network, new("a-larm")).Apply(By(Leader("a-larm"), "apply"), "member", none).Succeeds();
+        await grains.Membership(network, new("a-larm")).ApplyForMembership(By(Leader("a-larm"), "apply"), "member", none).Succeeds();
         await grains.Membership(network, new("a-larm")).Accept(By(Leader("sagatun"), "agree"), null, none).Succeeds();
-        Assert.True((await grains.NetworkQueries.Standings([network], new("usn"), none))[0].IsMember);
+        Assert.True((await grains.NetworkQueries.ListStandings([network], new("usn"), none))[0].IsMember);
         if (network.Value is "few" or "many")
         {
             Assert.Equal(
                 5,
                 (
-                    await grains.NetworkQueries.Members(network, new(MembershipState.Active, null), "m00002", 5, none)
+                    await grains.NetworkQueries.ListMembershipsOfNetwork(network, new(MembershipState.Active, null), "m00002", 5, none)
                 ).Length
             );
-            Assert.Equal(5, (await grains.NetworkQueries.Participants(network, "m00002", 5, none)).Length);
-            Assert.Equal(3, (await grains.NetworkQueries.Figures(network, none)).Roles.Values.Sum());
+            Assert.Equal(5, (await grains.NetworkQueries.ListParticipants(network, "m00002", 5, none)).Length);
+            Assert.Equal(3, (await grains.NetworkQueries.GetStatistics(network, none)).Roles.Values.Sum());
         }
     }
 

@@ -1,19 +1,19 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Attention;
 using NetworkBackend.Audit;
 using NetworkBackend.Changes;
+using NetworkBackend.CrisisHelp;
 using NetworkBackend.Feeds;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Networks;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.Notifications;
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Updates;
-using NetworkBackend.Waiting;
 using static NetworkBackend.Tests.Silo.ListRequests;
 
 namespace NetworkBackend.Tests.Silo;
@@ -33,13 +33,13 @@ public sealed class WhatListsRead
         await using var database = await Databases.CreateWithSchema(kind);
         AskedOfReadModel notes = new();
         await using var silo = await SiloHost.StartQuietly(database, services => notes.WrapReadModel(services));
-        await silo.Grains.DoorQueries.Now(Noon, none);
+        await silo.Grains.OpeningHoursQueries.ListStatuses(Noon, none);
 
-        Assert.Single(await notes.RecordStatements(() => silo.Grains.DoorQueries.Now(Noon, none)));
-        Assert.Single(await notes.RecordStatements(() => silo.Grains.DoorQueries.Near("Elverum", Noon, none)));
+        Assert.Single(await notes.RecordStatements(() => silo.Grains.OpeningHoursQueries.ListStatuses(Noon, none)));
+        Assert.Single(await notes.RecordStatements(() => silo.Grains.OpeningHoursQueries.ListNearPlace("Elverum", Noon, none)));
         Assert.Single(
             await notes.RecordStatements(() =>
-                silo.Grains.AgendaQueries.Read(new(new(2026, 3, 1), new(2026, 3, 7)), null, PageSize, none)
+                silo.Grains.AgendaQueries.ListOccurrences(new(new(2026, 3, 1), new(2026, 3, 7)), null, PageSize, none)
             )
         );
     }
@@ -53,7 +53,7 @@ public sealed class WhatListsRead
         await ListRows.Fill(silo.Get<IDatabase>());
 
         // Tasks use the agenda's copy in memory, which is read whole once.
-        await silo.Grains.DoorQueries.Now(Noon, none);
+        await silo.Grains.OpeningHoursQueries.ListStatuses(Noon, none);
 
         List<string> wrong = [];
         foreach (var (by, what, ask) in Asked.Concat(Whole))
@@ -76,7 +76,7 @@ public sealed class WhatListsRead
                 wrong.AddRange(
                     found
                         .Where(it =>
-                            by != typeof(IWaitingQueries) || !it.Contains("TEMP B-TREE", StringComparison.Ordinal)
+                            by != typeof(IStaffTaskQueries) || !it.Contains("TEMP B-TREE", StringComparison.Ordinal)
                         )
                         .Select(it => $"{by.Name}, {what}: {it}")
                 );

@@ -88,7 +88,7 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     public async Task Refresh()
     {
         await Services.GetRequiredService<OutageProbe>().ProbeOrJoinRunningProbe();
-        await Services.GetRequiredService<DoorCopyKeeper>().RefreshOpeningHoursCopy(CancellationToken.None);
+        await Services.GetRequiredService<OpeningHoursCopyKeeper>().RefreshOpeningHoursCopy(CancellationToken.None);
     }
 
     protected override SiloSettings Settings(SiloSettings usual) =>

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Intake;
+using NetworkBackend.Imports;
 using NetworkBackend.Tests.Agendas;
 
 namespace NetworkBackend.Tests.Site;
@@ -48,7 +48,7 @@ public class ListingEqualPosts(RunningGateway gateway)
     {
         var centre = await gateway.CreateCentre();
         var intake = gateway.Services.GetRequiredService<IGrainFactory>().Intake(new(centre));
-        var taken = await intake.Take(
+        var taken = await intake.ImportItem(
             new(new("src-equalposts00"), [$"guid:{centre}"], new("nb", title, body), null, null, false),
             CancellationToken.None
         );

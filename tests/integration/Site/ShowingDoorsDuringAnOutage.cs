@@ -203,7 +203,7 @@ public class ShowingDoorsDuringAnOutage
             await gateway.Public.Get("/sentre", browser).IsStatus(503);
             await gateway.Public.Get("/health/ready?allow=degraded").IsStatus(503);
 
-            var keeper = gateway.Services.GetRequiredService<DoorCopyKeeper>();
+            var keeper = gateway.Services.GetRequiredService<OpeningHoursCopyKeeper>();
             using var service = ActivatorUtilities.CreateInstance<OpeningHoursCopyService>(gateway.Services);
             await service.StartAsync(CancellationToken.None);
             gateway.Set(Fault.None);

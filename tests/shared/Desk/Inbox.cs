@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Attention;
 using NetworkBackend.Callers;
+using NetworkBackend.Notifications;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Gateway.Running;
 
@@ -48,11 +48,11 @@ internal sealed class Inbox(RunningGateway gateway, string address)
     /// <summary>Asks as the sign-in page does, but waits for the result. Returns the links that arrive.</summary>
     public async Task<string[]> RequestLinks()
     {
-        await Grains.SignInMail.Send(Caller.Public, new(address, Page: null), default);
+        await Grains.SignInMail.SendSignInLinks(Caller.Public, new(address, Page: null), default);
         var readModel = gateway.Services.GetRequiredService<IReadModel>();
         await Waiting.Until(async () =>
         {
-            await Grains.Mailer.LookNow(default);
+            await Grains.Mailer.SendQueuedMail(default);
             var queued = await readModel.Query(
                 $"SELECT type FROM mail WHERE type = 'sign_in.links'",
                 row => row.Text("type"),

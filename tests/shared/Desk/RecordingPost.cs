@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 
 namespace NetworkBackend.Tests.Desk;
 

@@ -95,11 +95,11 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
                 : (FeedId.All, new Command(Caller.System, $"{seed}-{_commands++}", ""));
         _ =
             _random.Next(4) == 0
-                ? (await grains.Feed(feed).Unpin(by, update, CancellationToken.None)).Refusal
+                ? (await grains.Feed(feed).UnpinEntry(by, update, CancellationToken.None)).Refusal
                 : (
                     await grains
                         .Feed(feed)
-                        .Pin(by, update, new(TestClock.Now.AddDays(1 + _random.Next(3)), null), CancellationToken.None)
+                        .PinEntry(by, update, new(TestClock.Now.AddDays(1 + _random.Next(3)), null), CancellationToken.None)
                 ).Refusal;
     }
 

@@ -1,5 +1,5 @@
 using Microsoft.Playwright;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Tests.Site;
 
 namespace NetworkBackend.Tests.Desk;

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;

@@ -1,5 +1,5 @@
 using Microsoft.Playwright;
-using NetworkBackend.Tests.Calendars.Files;
+using NetworkBackend.Tests.CalendarFeeds.Files;
 using NetworkBackend.Tests.Feeds.Syndication;
 
 namespace NetworkBackend.Tests.Site;

@@ -4,12 +4,12 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.WebUtilities;
-using NetworkBackend.Tests.Push;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Sources;
 using NetworkBackend.Tests.Sources.Fetching;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Webhooks;
+using NetworkBackend.Tests.WebSub;
 
 namespace NetworkBackend.Tests.Telemetry;
 

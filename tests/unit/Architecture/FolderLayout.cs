@@ -76,7 +76,7 @@ public class FolderLayout
     [InlineData("lib/html", "NetworkBackend.Html")]
     [InlineData("lib/offering-lists", "NetworkBackend.Lists")]
     [InlineData("lib/places", "NetworkBackend.Places")]
-    [InlineData("lib/formats/CalendarReading", "NetworkBackend.FollowedCalendars.Reading")]
+    [InlineData("lib/formats/CalendarReading", "NetworkBackend.ExternalCalendars.Reading")]
     [InlineData("lib/formats/Diff", "NetworkBackend.Shared.Texts")]
     [InlineData("lib/formats/DocumentWriters", "NetworkBackend.Shared.Exports")]
     [InlineData("lib/formats/FeedParsing", "NetworkBackend.Sources")]

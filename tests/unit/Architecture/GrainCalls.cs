@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using NetworkBackend.Centres;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Tests.Architecture;
@@ -52,8 +52,8 @@ public class GrainCalls
     [Fact]
     public void the_cycle_check_follows_calls_through_other_grains()
     {
-        var settle = typeof(IHoursGrain).GetMethod(nameof(IHoursGrain.SettleContact))!;
-        var follow = typeof(IHoursGrain).GetMethod(nameof(IHoursGrain.FollowContact))!;
+        var settle = typeof(IHoursGrain).GetMethod(nameof(IHoursGrain.ResolveContactConflict))!;
+        var follow = typeof(IHoursGrain).GetMethod(nameof(IHoursGrain.ApplyContactChange))!;
 
         Assert.True(ComesTo(typeof(CentreGrain), settle));
         Assert.False(ComesTo(typeof(CentreGrain), follow));

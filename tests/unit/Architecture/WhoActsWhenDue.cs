@@ -1,5 +1,5 @@
-using NetworkBackend.Calendars;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Tests.Architecture;
 
@@ -7,7 +7,7 @@ public class WhoActsWhenDue
 {
     private static readonly IReadOnlyList<Type> acting =
     [
-        .. Concepts.All.Where(it => Concepts.TablesOf(it).Contains(Deadlines.Table)),
+        .. Concepts.All.Where(it => Concepts.TablesOf(it).Contains(DeadlineRows.Table)),
     ];
 
     [Fact]
@@ -15,7 +15,7 @@ public class WhoActsWhenDue
         Assert.Equal(
             acting.Select(Concepts.NameOf).Order(),
             Concepts
-                .GrainClasses.Where(it => it.IsAssignableTo(typeof(IActsWhenDue)))
+                .GrainClasses.Where(it => it.IsAssignableTo(typeof(IHasDeadlines)))
                 .Select(it => Concepts.GrainTypeOf(it)!)
                 .Order()
         );

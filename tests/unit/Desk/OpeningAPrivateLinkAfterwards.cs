@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.SignUps;
 
 namespace NetworkBackend.Tests.Desk;

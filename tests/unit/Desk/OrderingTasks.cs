@@ -1,4 +1,4 @@
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Tests.Desk;
 
@@ -7,8 +7,8 @@ public class OrderingTasks
     [Fact]
     public void calls_are_sorted_before_invitations_deadlines_and_notices()
     {
-        string[] types = [WaitingTypes.Untold, WaitingTypes.NamedHost, WaitingTypes.Signature, WaitingTypes.Parties];
-        var tasks = types.Select(type => new WaitingTask(type, "Tur")).Reverse();
+        string[] types = [TaskTypes.Untold, TaskTypes.NamedHost, TaskTypes.Signature, TaskTypes.Parties];
+        var tasks = types.Select(type => new StaffTask(type, "Tur")).Reverse();
 
         Assert.Equal(types, TaskOrder.Sort(tasks).Select(it => it.Type));
     }

@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.Diff;
 using NetworkBackend.Web.Desk.Comparisons;
 
 namespace NetworkBackend.Tests.Desk;

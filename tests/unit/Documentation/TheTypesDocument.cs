@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Api.Waiting;
+using NetworkBackend.Api.StaffTasks;
 using NetworkBackend.Changes;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Waiting;
 using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Tests.Documentation;
@@ -77,13 +77,13 @@ public partial class TheTypesDocument
         var comments = Constant()
             .Matches(source)
             .ToDictionary(it => it.Groups["value"].Value, it => JoinCommentLines(it.Groups["comment"].Value));
-        Assert.All(WaitingTypes.All, it => Assert.True(comments.ContainsKey(it), $"Give {it} a summary."));
-        return WaitingTypes
+        Assert.All(TaskTypes.All, it => Assert.True(comments.ContainsKey(it), $"Give {it} a summary."));
+        return TaskTypes
             .All.Order(StringComparer.Ordinal)
             .Select(it => $"| `{it}` | {comments[it]}{WhoClears(it)} |");
 
         static string WhoClears(string type) =>
-            WaitingApiRules.TypesOnlyPeopleCanClear.Contains(type) ? " Only a person can clear it." : "";
+            StaffTaskApiRules.TypesOnlyPeopleCanClear.Contains(type) ? " Only a person can clear it." : "";
     }
 
     private static string JoinCommentLines(string comment)

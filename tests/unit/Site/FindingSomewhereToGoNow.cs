@@ -2,12 +2,12 @@ using AngleSharp.Dom;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
 using NetworkBackend.SiteSearch;
 using NetworkBackend.Web.Centres;
 using NetworkBackend.Web.Front;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 using NetworkBackend.Web.Search;
 using static NetworkBackend.Tests.Agendas.Planned;
 using static NetworkBackend.Tests.Site.DoorPages;
@@ -216,7 +216,7 @@ public class FindingSomewhereToGoNow
         }
     }
 
-    private static DoorsFromPlace From(OpenCentres openCentres, string town)
+    private static OpeningStatusesNearPlace From(OpenCentres openCentres, string town)
     {
         var sought = PlaceLocator.FindSoughtPlace(town)!;
         return sought.ToNearestCentresResult(openCentres.StatusesByDistanceFrom(sought.Place));

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Logging.Abstractions;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
 using NetworkBackend.Web.Centres;
 using NetworkBackend.Web.Layout;
@@ -16,7 +16,7 @@ public class ListingManyDoors
     public async Task a_long_list_of_nearby_centres_is_cut_and_links_to_all_centres(int doors, int? distance, int shown)
     {
         var now = TestClock.OrdinaryDay;
-        Door door = new(
+        OpeningStatus door = new(
             new("huset"),
             DoorState.RingFirst,
             Opening: null,
@@ -40,7 +40,7 @@ public class ListingManyDoors
     public async Task the_helpline_is_offered_when_nothing_is_open_within_60_km(int distance, bool isOffered)
     {
         var now = TestClock.OrdinaryDay;
-        Door closed = new(
+        OpeningStatus closed = new(
             new("huset"),
             DoorState.ClosedToday,
             Opening: null,
@@ -72,7 +72,7 @@ public class ListingManyDoors
             new("off-k3v9x2m7q4w83"),
             Activity: null
         );
-        Door closed = new(
+        OpeningStatus closed = new(
             new("huset"),
             DoorState.ClosedToday,
             Opening: null,

@@ -1,6 +1,6 @@
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Web.Centres;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 
 namespace NetworkBackend.Tests.Site;
 
@@ -10,7 +10,7 @@ public class NamingTheNearestOpenCentre
     public async Task an_open_centre_is_named_above_the_closed_ones_only_within_60_km(int distance, bool isNamed)
     {
         var now = TestClock.OrdinaryDay;
-        Door own = new(
+        OpeningStatus own = new(
             new("huset"),
             DoorState.ClosedToday,
             Opening: null,
@@ -22,7 +22,7 @@ public class NamingTheNearestOpenCentre
             Distance: 0
         );
         var open = own with { Centre = new("annet"), State = DoorState.Open, Distance = distance };
-        DoorsFromPlace nearby = new("Vadsø", [own, own, own, open], Others: []);
+        OpeningStatusesNearPlace nearby = new("Vadsø", [own, own, own, open], Others: []);
 
         var page = await DoorPages.Render<CentresPage>(new ShownCentres("Vadsø", nearby, nearby.Doors), now);
         var shortList = OpenCentresOnPages.NearestToVisit(nearby.Doors, maxCount: 3);

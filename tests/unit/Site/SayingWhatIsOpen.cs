@@ -1,8 +1,8 @@
 using System.Globalization;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Web.Front;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Tests.Site;
@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Site;
 public class SayingWhatIsOpen
 {
     private static readonly DateTimeOffset noon = At("2026-12-21T12:00");
-    private static readonly Door door = new(
+    private static readonly OpeningStatus door = new(
         new("sagatun"),
         DoorState.RingFirst,
         null,
@@ -100,7 +100,7 @@ public class SayingWhatIsOpen
     [Fact]
     public void consecutive_days_with_the_same_exception_are_shown_as_one_range()
     {
-        ImmutableArray<DoorDay> days =
+        ImmutableArray<OpeningDay> days =
         [
             Closed(24),
             Closed(25),
@@ -162,10 +162,10 @@ public class SayingWhatIsOpen
         Assert.Equal(names.Length, towns.Count(it => it.Label is not null));
     }
 
-    private static DoorDay Closed(int day) => new(new(2026, 12, day), [], "jul");
+    private static OpeningDay Closed(int day) => new(new(2026, 12, day), [], "jul");
 
     /// <summary>The time of day stays on one line with its word.</summary>
-    private static string Say(Door of) => SiteWords.Bokmal.DescribeOpeningStatus(of, noon).Replace('\u00a0', ' ');
+    private static string Say(OpeningStatus of) => SiteWords.Bokmal.DescribeOpeningStatus(of, noon).Replace('\u00a0', ' ');
 
     private static DateTimeOffset At(string local) =>
         new(DateTime.Parse(local, CultureInfo.InvariantCulture), TimeSpan.FromHours(1));

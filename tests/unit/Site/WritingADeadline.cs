@@ -1,8 +1,8 @@
 using System.Globalization;
-using NetworkBackend.Attention;
-using NetworkBackend.Shared.Exports;
+using NetworkBackend.Formats.DocumentWriters;
+using NetworkBackend.Notifications;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Exports;
-using NetworkBackend.Waiting;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
 
@@ -35,7 +35,7 @@ public class WritingADeadline
     )
     {
         var deadline = DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture);
-        var mail = MailAt(deadline).Compose([new(WaitingTypes.Hearing, "Ny lov", deadline)]);
+        var mail = MailAt(deadline).Compose([new(TaskTypes.Hearing, "Ny lov", deadline)]);
         var letter = ResponseDocumentModel.Of(AResponse.Rich with { DocumentDate = new(IsSubmitted: false, deadline) });
 
         Assert.Equal(onPages, NorwegianDates.FormatDeadline(deadline, SiteWords.ForLanguage("nb"), now: deadline));
@@ -47,7 +47,7 @@ public class WritingADeadline
     public void an_urgent_task_is_not_mailed_with_an_hour_that_has_passed()
     {
         var now = TestClock.OrdinaryDay;
-        WaitingTask task = new(WaitingTypes.RingFirst, "Tur", now.AddMinutes(-5));
+        StaffTask task = new(TaskTypes.RingFirst, "Tur", now.AddMinutes(-5));
 
         var mail = MailAt(now).Compose([task]);
 

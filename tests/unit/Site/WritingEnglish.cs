@@ -1,8 +1,8 @@
 using System.Globalization;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Tests.Site;
@@ -33,7 +33,7 @@ public class WritingEnglish
     [InlineData("2026-12-24T17:00Z", "18:00–24:00, Christmas Eve")]
     public void english_opening_hours_name_midnight_and_the_holiday(string opens, string said)
     {
-        DoorDay day = new(
+        OpeningDay day = new(
             new(2026, 12, 24),
             [new(At(opens), At("2026-12-24T23:00Z"))],
             "Julaften",

@@ -1,14 +1,14 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
+using NetworkBackend.Minutes;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Pictures;
-using NetworkBackend.Proceedings;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 
 namespace NetworkBackend.Web.Activities;
 
@@ -24,7 +24,7 @@ namespace NetworkBackend.Web.Activities;
 public sealed record ShownActivities(
     PageQuery Query,
     ImmutableArray<CentreView> Centres,
-    DoorsFromPlace? DistancesFromPlace,
+    OpeningStatusesNearPlace? DistancesFromPlace,
     ImmutableArray<DateTime> FilterMonths,
     DateOnly FirstDay,
     ImmutableArray<Occurrence> Occurrences,
@@ -39,7 +39,7 @@ public sealed record ShownActivities(
 public sealed record ShownActivity(
     Occurrence NextOccurrence,
     ImmutableArray<Occurrence> Days,
-    ImmutableArray<Door> OrganiserOpeningStatuses,
+    ImmutableArray<OpeningStatus> OrganiserOpeningStatuses,
     ShownPicture? Picture,
     OfferingView? ParentOffering
 )
@@ -96,7 +96,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
 
     private async Task<Outcome<SitePage>> RenderList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        var nearby = query.Place is { } typed ? await grains.DoorQueries.Near(typed, at.Now, cancellation) : null;
+        var nearby = query.Place is { } typed ? await grains.OpeningHoursQueries.ListNearPlace(typed, at.Now, cancellation) : null;
         if (await grains.RedirectIfSeekingHelp(at, query.Place, nearby, cancellation) is { } help)
         {
             return help;
@@ -123,8 +123,8 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
 
         var isPast = query is { IsPast: true, Month: null };
         var page = isPast
-            ? await grains.AgendaQueries.Held(selection, query.After, PageSize, cancellation)
-            : await grains.AgendaQueries.Read(selection, query.After, PageSize, cancellation);
+            ? await grains.AgendaQueries.ListHeldActivities(selection, query.After, PageSize, cancellation)
+            : await grains.AgendaQueries.ListOccurrences(selection, query.After, PageSize, cancellation);
         var place = query.Place is { } wanted ? $"sted={Uri.EscapeDataString(wanted)}&" : "";
         var more = page.Next is { } next
             ? $"{at.Links.Activities}?{query.WithoutPosition}{place}etter={next.Write()}"
@@ -151,7 +151,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
 
     private async Task<Outcome<SitePage>> RenderActivity(SiteContext at, ActivityId id, CancellationToken cancellation)
     {
-        var days = await grains.AgendaQueries.OfActivity(id, cancellation);
+        var days = await grains.AgendaQueries.ListActivityOccurrences(id, cancellation);
         if (!days.Succeeded)
         {
             return days.Refusal;
@@ -160,20 +160,20 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
         var next = days.Value.FirstOrDefault(it => it.Ends > at.Now) ?? days.Value[^1];
         var activity = next.Activity!;
         var pictures = activity.Profile.Picture is { } picture
-            ? await grains.PictureQueries.Find([picture], cancellation)
+            ? await grains.PictureQueries.ListByIds([picture], cancellation)
             : [];
         var offering = activity.Profile.Offering is { } weekly
             ? (await grains.Offering(weekly).Get(Caller.Public, cancellation)).Value
             : null;
-        var doors = await grains.DoorQueries.Some(next.Centres, at.Now, cancellation);
+        var doors = await grains.OpeningHoursQueries.ListStatusesOfCentres(next.Centres, at.Now, cancellation);
         ShownActivity shownActivity = new(next, days.Value, doors, pictures.FirstOrDefault(), offering);
         if (activity.State == ActivityState.Reported)
         {
-            var minutes = await grains.Proceedings(id).Get(Caller.Public, PartId.Minutes, version: null, cancellation);
+            var minutes = await grains.Minutes(id).GetPart(Caller.Public, PartId.Minutes, version: null, cancellation);
             shownActivity = shownActivity with
             {
                 Minutes = minutes.Value,
-                GroupWork = await grains.Proceedings(id).ReadGroupWork(Caller.Public, cancellation),
+                GroupWork = await grains.Minutes(id).ReadGroupWork(Caller.Public, cancellation),
                 NewsMadeFromReport = await grains.UpdateQueries.ReadNewsMadeFrom(activity, cancellation),
             };
         }

@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Web.Activities;
@@ -11,16 +11,16 @@ internal static class ReportContents
 
     /// <summary>Each question, followed by the notes of its tables.</summary>
     public static async Task<ImmutableArray<PartView>> ReadGroupWork(
-        this IProceedingsGrain proceedings,
+        this IMinutesGrain proceedings,
         Caller by,
         CancellationToken cancellation
     )
     {
-        var parts = await proceedings.GroupWork(by, cancellation);
+        var parts = await proceedings.ListGroupWork(by, cancellation);
         List<PartView?> texts = [];
         foreach (var part in parts.Succeeded ? parts.Value : [])
         {
-            var text = await proceedings.Get(by, part.Id, version: null, cancellation);
+            var text = await proceedings.GetPart(by, part.Id, version: null, cancellation);
             texts.Add(text.Value);
         }
 

@@ -1,12 +1,12 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 
 namespace NetworkBackend.Web.Centres;
 
@@ -18,7 +18,7 @@ namespace NetworkBackend.Web.Centres;
 /// </param>
 public sealed record ShownCentre(
     CentreView Centre,
-    CentreDoors VisitingDetails,
+    CentreVisitingDetails VisitingDetails,
     ImmutableArray<FeedEntry> LatestNews,
     AgendaPage UpcomingAgenda,
     ShownPicture? Picture,
@@ -48,8 +48,8 @@ public sealed record ShownClosedCentre(
 /// </param>
 public sealed record ShownCentres(
     string? TypedPlace,
-    DoorsFromPlace? DistancesFromPlace,
-    ImmutableArray<Door> OpeningStatuses
+    OpeningStatusesNearPlace? DistancesFromPlace,
+    ImmutableArray<OpeningStatus> OpeningStatuses
 )
 {
     /// <summary>True to show the help numbers before the centres.</summary>
@@ -94,13 +94,13 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
 
     private async Task<Outcome<SitePage>> RenderList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        var nearby = query.Place is { } place ? await grains.DoorQueries.Near(place, at.Now, cancellation) : null;
+        var nearby = query.Place is { } place ? await grains.OpeningHoursQueries.ListNearPlace(place, at.Now, cancellation) : null;
         if (await grains.RedirectIfSeekingHelp(at, query.Place, nearby, cancellation) is { } help)
         {
             return help;
         }
 
-        var doors = nearby?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation);
+        var doors = nearby?.Doors ?? await grains.OpeningHoursQueries.ListStatuses(at.Now, cancellation);
         return (
             await renderer.RenderSitePage<CentresPage>(at, new ShownCentres(query.Place, nearby, doors))
         ).WithExpiryAtStatusChange(doors.AsSpan());
@@ -121,7 +121,7 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
         if (centre.Value.Closing is not null)
         {
             var open = OpenCentresOnPages.TelephoneOfFirstOpenCentre(
-                await grains.DoorQueries.Now(at.Now, cancellation)
+                await grains.OpeningHoursQueries.ListStatuses(at.Now, cancellation)
             );
             return await renderer.RenderSitePage<ClosedCentrePage>(
                 at,
@@ -129,7 +129,7 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
             );
         }
 
-        var asked = grains.DoorQueries.Of(id, at.Now, cancellation);
+        var asked = grains.OpeningHoursQueries.GetVisitingDetails(id, at.Now, cancellation);
         AgendaSelection week = new(at.Today, at.Today.AddDays(DaysShown - 1))
         {
             Centres = [id],
@@ -139,12 +139,12 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
             WithAnyTime = true,
             WithCancelledCourseDays = true,
         };
-        var soon = grains.AgendaQueries.Read(week, null, MaxDates, cancellation);
-        var inHouse = grains.AgendaQueries.InHouse(id, week.From, week.Until, cancellation);
-        var pages = grains.PageQueries.OfCentre(id, MaxPages, cancellation);
+        var soon = grains.AgendaQueries.ListOccurrences(week, null, MaxDates, cancellation);
+        var inHouse = grains.AgendaQueries.ListAtVenue(id, week.From, week.Until, cancellation);
+        var pages = grains.PageQueries.ListByCentre(id, MaxPages, cancellation);
         var news = await ReadLatestNews(id, cancellation);
         var pictures = centre.Value.Profile.Picture is { } picture
-            ? await grains.PictureQueries.Find([picture], cancellation)
+            ? await grains.PictureQueries.ListByIds([picture], cancellation)
             : [];
         if (await asked is not { } doors)
         {
@@ -165,6 +165,6 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<ImmutableArray<FeedEntry>> ReadLatestNews(OrganisationId id, CancellationToken cancellation)
     {
         FeedQuery newest = new(FeedId.OfCentre(id), Selection.All, After: null, NewsShown) { WithoutActivities = true };
-        return (await grains.FeedQueries.Read(newest, cancellation)).Entries;
+        return (await grains.FeedQueries.GetPage(newest, cancellation)).Entries;
     }
 }

@@ -1,4 +1,4 @@
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Centres;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.DocumentWriters;
 using NetworkBackend.Html.Footnotes;
-using NetworkBackend.Shared.Exports;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Consultations;
@@ -143,7 +143,7 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
                 consultations.Select(async consultation => new ListedConsultation(
                     consultation,
                     consultation.Response == ResponseState.Submitted
-                        ? (await grains.Consultation(consultation.Id).Submission(Caller.Public, cancellation)).Value
+                        ? (await grains.Consultation(consultation.Id).GetSubmission(Caller.Public, cancellation)).Value
                         : null
                 ))
             ),
@@ -161,8 +161,8 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             return consultation.Refusal;
         }
 
-        var submission = await grains.Consultation(id).Submission(Caller.Public, cancellation);
-        var text = submission.Succeeded ? await grains.Consultation(id).SubmittedText(cancellation) : null;
+        var submission = await grains.Consultation(id).GetSubmission(Caller.Public, cancellation);
+        var text = submission.Succeeded ? await grains.Consultation(id).GetSubmittedText(cancellation) : null;
         var announced = submission.Succeeded
             ? await grains.Update(submission.Value.Update).Get(Caller.Public, cancellation)
             : null;

@@ -38,7 +38,7 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
     {
         var ofCentres = RegionalCentres(at).Select(it => FeedId.OfCentre(it.Id));
         ImmutableArray<FeedId> feeds = [FeedId.All, FeedId.Joint, .. ofCentres];
-        var entries = await grains.FeedQueries.NewestWithoutActivities(feeds, LookedThrough, cancellation);
+        var entries = await grains.FeedQueries.ListNewestWithoutActivities(feeds, LookedThrough, cancellation);
         return await EqualPosts.Merge(entries, grains, cancellation);
     }
 

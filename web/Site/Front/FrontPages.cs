@@ -1,10 +1,10 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Feeds;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 
 namespace NetworkBackend.Web.Front;
 
@@ -15,7 +15,7 @@ namespace NetworkBackend.Web.Front;
 /// <param name="OtherStories">Smaller stories.</param>
 /// <param name="Consultations">What the centres answer together.</param>
 public sealed record FrontPageModel(
-    ImmutableArray<Door> CentresToVisit,
+    ImmutableArray<OpeningStatus> CentresToVisit,
     AgendaPage Upcoming,
     FeedEntry? LeadStory,
     ImmutableArray<FeedEntry> OtherStories,
@@ -55,7 +55,7 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
 
     private async Task<Outcome<SitePage>> RenderFrontPage(SiteContext at, CancellationToken cancellation)
     {
-        var doors = grains.DoorQueries.Now(at.Now, cancellation);
+        var doors = grains.OpeningHoursQueries.ListStatuses(at.Now, cancellation);
         AgendaSelection previewSelection = new(at.Today, at.Today.AddYears(1))
         {
             IsFromNow = true,
@@ -64,7 +64,7 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
             MaxDays = DaysShown,
             MostOfADay = ShownOfADay,
         };
-        var soon = grains.AgendaQueries.Read(previewSelection, null, DaysShown * ShownOfADay, cancellation);
+        var soon = grains.AgendaQueries.ListOccurrences(previewSelection, null, DaysShown * ShownOfADay, cancellation);
         var consultations = ConsultationPages.ReadLatest(grains, ConsultationsShown, cancellation);
         var newest = await FrontNews.ReadNewestEntries(grains, at, cancellation);
         var signed = await consultations;

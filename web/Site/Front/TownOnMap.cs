@@ -1,5 +1,5 @@
 using System.Collections.Frozen;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 
 namespace NetworkBackend.Web.Front;
 
@@ -49,7 +49,7 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool HasOpenCentre)
     public MapLabel? Label { get; private init; }
 
     /// <summary>The towns of these centres, from north to south. Cities and open ones get their name first.</summary>
-    public static ImmutableArray<TownOnMap> FromCentres(ImmutableArray<Door> doors)
+    public static ImmutableArray<TownOnMap> FromCentres(ImmutableArray<OpeningStatus> doors)
     {
         var towns = doors
             .Where(it => it.Town is not null && known.ContainsKey(it.Town))

@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Layout;

@@ -27,7 +27,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
 
     /// <summary>The last change of any centre, its hours, a member or a network. It takes one statement.</summary>
     public Task<long> ReadLastChangeNumber(CancellationToken cancellation) =>
-        grains.ChangeQueries.LastOf(changes, cancellation);
+        grains.ChangeQueries.GetLastPositionOfTypes(changes, cancellation);
 
     /// <summary>Returns the context with the current centres, networks and names. Called once per page.</summary>
     public async Task<SiteContext> WithCentresAndNetworks(SiteContext at, CancellationToken cancellation)
@@ -83,7 +83,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     private async Task<SiteDirectorySnapshot> ReadSnapshot((long, DateOnly) version, CancellationToken cancellation)
     {
         var asked = PaginatedLists.ReadAll<CentreView>(
-            (last, limit) => grains.CentreQueries.ListShown(last?.Id.Value, limit, cancellation)
+            (last, limit) => grains.CentreQueries.ListForDisplay(last?.Id.Value, limit, cancellation)
         );
         var members = PaginatedLists.ReadAll<MemberView>(
             (last, limit) => grains.MemberQueries.List(null, last?.Id.Value, limit, cancellation)
@@ -124,7 +124,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     )
         where TId : notnull
     {
-        var pictures = await grains.PictureQueries.Find(
+        var pictures = await grains.PictureQueries.ListByIds(
             [.. owners.Select(it => it.Logo).OfType<PictureId>()],
             cancellation
         );

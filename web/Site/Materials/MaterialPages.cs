@@ -58,7 +58,7 @@ internal sealed class MaterialPages(IGrainFactory grains, PageRenderer renderer)
         var summaries = await grains.UpdateQueries.List(Caller.Public, filter, before, PageSize + 1, cancellation);
         var page = summaries[..Math.Min(PageSize, summaries.Length)];
         var pictureIds = page.Select(it => it.Update.Content.Picture).OfType<PictureId>();
-        var pictures = await grains.PictureQueries.Find([.. pictureIds], cancellation);
+        var pictures = await grains.PictureQueries.ListByIds([.. pictureIds], cancellation);
         var picturesById = pictures.ToDictionary(it => it.Id);
         string? older = null;
         if (summaries.Length > PageSize)

@@ -85,7 +85,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
 
         var isClosed = network.Value.IsClosed;
         var participants = await PaginatedLists.ReadAll<Participant>(
-            (last, limit) => grains.NetworkQueries.Participants(id, last?.Organisation.Value, limit, cancellation)
+            (last, limit) => grains.NetworkQueries.ListParticipants(id, last?.Organisation.Value, limit, cancellation)
         );
         var members = participants
             .Where(it => isClosed || TakesPart(it))
@@ -94,20 +94,20 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
         var items = await NewestPublicItems.Load(FeedId.OfNetwork(id), grains, at, cancellation);
         var responses = await PaginatedLists.ReadAll<SubmittedResponse>(
             (last, limit) =>
-                grains.ConsultationQueries.Submitted(
+                grains.ConsultationQueries.ListSubmittedResponses(
                     new Selection { Networks = [id] },
                     last is null ? null : new(last.Submitted, last.Consultation),
                     limit,
                     cancellation
                 )
         );
-        var recorded = await grains.NetworkQueries.RecordedParticipants(id, cancellation);
+        var recorded = await grains.NetworkQueries.ListRecordedParticipants(id, cancellation);
         var others = recorded
             .Where(it => isClosed || IsOpen(it))
             .ExceptBy(members.Select(it => it.Organisation), it => it.Organisation)
             .OrderBy(it => it.Name, NorwegianOrder.NameComparer);
         var past = await LoadPastActivities(network.Value, at.Now, cancellation);
-        var report = isClosed ? await grains.NetworkQueries.Figures(id, cancellation) : null;
+        var report = isClosed ? await grains.NetworkQueries.GetStatistics(id, cancellation) : null;
         return await renderer.RenderSitePage<NetworkPage>(
             at,
             new ShownNetwork(network.Value, [.. members], items, responses, [.. others], past, report)
@@ -171,7 +171,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
             return member.Refusal;
         }
 
-        var memberships = await grains.NetworkQueries.MembershipsOf(id, cancellation);
+        var memberships = await grains.NetworkQueries.ListMembershipsOfOrganisation(id, cancellation);
         var active = memberships.RemoveAll(it => it.State != MembershipState.Active);
         var items = await NewestPublicItems.Load(FeedId.OfMember(id), grains, at, cancellation);
         return await renderer.RenderSitePage<MemberPage>(at, new ShownMember(member.Value, active, items));

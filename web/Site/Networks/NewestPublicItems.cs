@@ -43,13 +43,13 @@ public sealed record NewestPublicItems(
             WithoutCancelled = true,
             IsFirstOfEach = true,
         };
-        var upcomingPage = await grains.AgendaQueries.Read(agendaSelection, null, Shown, cancellation);
+        var upcomingPage = await grains.AgendaQueries.ListOccurrences(agendaSelection, null, Shown, cancellation);
 
         var filter = UpdateFilter.Published with { Selection = selection, IsMaterial = true };
         var materials = await grains.UpdateQueries.List(Caller.Public, filter, before: null, Shown, cancellation);
 
         FeedQuery newest = new(feed, Selection.All, After: null, Shown + materials.Length) { WithoutActivities = true };
-        var page = await grains.FeedQueries.Read(newest, cancellation);
+        var page = await grains.FeedQueries.GetPage(newest, cancellation);
         var entries = await EqualPosts.Merge(page.Entries, grains, cancellation);
         var news = entries.ExceptBy(materials.Select(it => it.Update.Id), it => it.Update);
         return new(feed, upcomingPage.Items, [.. news.Take(Shown)], materials.RemoveAll(it => it.Texts.IsEmpty));

@@ -1,11 +1,11 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 
 namespace NetworkBackend.Web.Offerings;
 
@@ -18,9 +18,9 @@ namespace NetworkBackend.Web.Offerings;
 public sealed record ShownWeek(
     PageQuery Query,
     AgendaSelection WeekSelection,
-    DoorsFromPlace? NearPlace,
+    OpeningStatusesNearPlace? NearPlace,
     AgendaPage Agenda,
-    ImmutableArray<Door> CentresToVisit
+    ImmutableArray<OpeningStatus> CentresToVisit
 )
 {
     /// <summary>The centres that are open on its days without a programme.</summary>
@@ -37,7 +37,7 @@ public sealed record ShownOffering(
     string? ChosenLanguage,
     ImmutableArray<Occurrence> NextOccurrences,
     ImmutableArray<Occurrence> DatesWithSignUp,
-    Door? CentreStatus
+    OpeningStatus? CentreStatus
 );
 
 /// <summary>The model of the page at an ended offering's address.</summary>
@@ -74,7 +74,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         SitemapEntry
             .ReadAll<OfferingView>(
                 (last, maxCount) =>
-                    grains.OfferingQueries.Select(
+                    grains.OfferingQueries.ListBySelection(
                         Caller.Public,
                         Selection.All,
                         withFigures: false,
@@ -88,7 +88,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
 
     private async Task<Outcome<SitePage>> RenderWeek(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        var nearby = query.Place is { } place ? await grains.DoorQueries.Near(place, at.Now, cancellation) : null;
+        var nearby = query.Place is { } place ? await grains.OpeningHoursQueries.ListNearPlace(place, at.Now, cancellation) : null;
         if (await grains.RedirectIfSeekingHelp(at, query.Place, nearby, cancellation) is { } help)
         {
             return help;
@@ -104,7 +104,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             WithAnyTime = query.After is null,
             WithCancelledCourseDays = true,
         };
-        var agenda = await grains.AgendaQueries.Read(selection, query.After, PageSize, cancellation);
+        var agenda = await grains.AgendaQueries.ListOccurrences(selection, query.After, PageSize, cancellation);
         var isAnythingOn =
             query.After is not null
             || agenda.Items.Any(it =>
@@ -113,7 +113,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         var doors = isAnythingOn
             ? []
             : OpenCentresOnPages.NearestToVisit(
-                nearby?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation),
+                nearby?.Doors ?? await grains.OpeningHoursQueries.ListStatuses(at.Now, cancellation),
                 DoorsShown
             );
         ShownWeek week = new(query, selection, nearby, agenda, doors);
@@ -147,10 +147,10 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         if (centres.IsEmpty)
         {
             var near = week.NearPlace?.Doors.Where(it => it.Distance <= PlaceLocator.Reach);
-            centres = [.. (near ?? await grains.DoorQueries.Now(now, cancellation)).Select(it => it.Centre)];
+            centres = [.. (near ?? await grains.OpeningHoursQueries.ListStatuses(now, cancellation)).Select(it => it.Centre)];
         }
 
-        return centres.IsEmpty ? [] : await grains.DoorQueries.OpenOn(empty, centres, DoorsShown, now, cancellation);
+        return centres.IsEmpty ? [] : await grains.OpeningHoursQueries.ListOpenOnDays(empty, centres, DoorsShown, now, cancellation);
     }
 
     private async Task<Outcome<SitePage>> RenderOffering(
@@ -163,7 +163,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         var offering = await grains.Offering(id).Get(Caller.Public, cancellation);
         if (!offering.Succeeded)
         {
-            if (await grains.Offering(id).FindCentreIfEnded(cancellation) is { } centre)
+            if (await grains.Offering(id).GetCentreIfEnded(cancellation) is { } centre)
             {
                 return await renderer.RenderSitePage<EndedOfferingPage>(at, new EndedOffering(centre));
             }
@@ -176,7 +176,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             Offering = id,
             Centres = [offering.Value.Owner],
         };
-        var withSeats = grains.AgendaQueries.Read(
+        var withSeats = grains.AgendaQueries.ListOccurrences(
             upcomingSelection with
             {
                 Part = AgendaPart.Activities,
@@ -188,7 +188,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             cancellation
         );
         var dates = LoadNextDates(upcomingSelection with { Part = AgendaPart.Offerings }, cancellation);
-        var doors = await grains.DoorQueries.Some([offering.Value.Owner], at.Now, cancellation);
+        var doors = await grains.OpeningHoursQueries.ListStatusesOfCentres([offering.Value.Owner], at.Now, cancellation);
         ShownOffering shownOffering = new(
             offering.Value,
             query.Language,
@@ -207,14 +207,14 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         CancellationToken cancellation
     )
     {
-        var page = await grains.AgendaQueries.Read(selection, null, DatesShown, cancellation);
+        var page = await grains.AgendaQueries.ListOccurrences(selection, null, DatesShown, cancellation);
         if (page.Next is null || page.Items.Any(it => !it.IsCancelled))
         {
             return page.Items;
         }
 
         var withoutCancelled = selection with { WithoutCancelled = true };
-        var resumption = await grains.AgendaQueries.Read(withoutCancelled, page.Next, 1, cancellation);
+        var resumption = await grains.AgendaQueries.ListOccurrences(withoutCancelled, page.Next, 1, cancellation);
         return page.Items.AddRange(resumption.Items);
     }
 }

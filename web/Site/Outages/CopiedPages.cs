@@ -3,7 +3,7 @@ using NetworkBackend.Centres;
 using NetworkBackend.Web.Centres;
 using NetworkBackend.Web.Front;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 
 namespace NetworkBackend.Web.Outages;
 

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using NetworkBackend.Centres;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
 using NetworkBackend.Web.Layout;
 
@@ -31,7 +31,7 @@ namespace NetworkBackend.Web.Outages;
 /// <param name="ConfirmedAt">When the database last said that nothing had changed.</param>
 internal sealed record OpeningHoursSnapshot(
     SiteContext ContextWithNames,
-    DoorForecast OpeningForecast,
+    OpeningForecast OpeningForecast,
     long LastChangeNumber,
     DateTimeOffset ConfirmedAt
 )
@@ -45,20 +45,20 @@ internal sealed record OpeningHoursSnapshot(
     public bool IsUpToDateWithDatabase(long change, DateTimeOffset now) =>
         change == LastChangeNumber
         && now >= OpeningForecast.Moments[0].From
-        && now - OpeningForecast.Moments[0].From < DoorForecast.RenewedAfter;
+        && now - OpeningForecast.Moments[0].From < OpeningForecast.RenewedAfter;
 
     /// <summary>True if it no longer says what is open.</summary>
     public bool IsTooOldToTrust(DateTimeOffset now) =>
-        now - ConfirmedAt >= DoorForecast.TrustedFor || now >= OpeningForecast.Until;
+        now - ConfirmedAt >= OpeningForecast.TrustedFor || now >= OpeningForecast.Until;
 
     /// <summary>The opening status of all centres, open ones first.</summary>
-    public ImmutableArray<Door> CentreStatusesAt(DateTimeOffset now) =>
+    public ImmutableArray<OpeningStatus> CentreStatusesAt(DateTimeOffset now) =>
         IsTooOldToTrust(now)
             ? OpeningForecast.InDoubt
             : OpeningForecast.Moments.LastOrDefault(it => it.From <= now, OpeningForecast.Moments[0]).Doors;
 
     /// <summary>The centres as seen from a place; null if the text is no place in Norway.</summary>
-    public DoorsFromPlace? CentresNear(string place, DateTimeOffset now) =>
+    public OpeningStatusesNearPlace? CentresNear(string place, DateTimeOffset now) =>
         PlaceLocator.FindSoughtPlace(place) is { } sought
             ? sought.ToNearestCentresResult(
                 NearestCentres.SortByDistanceFrom(
@@ -75,7 +75,7 @@ internal sealed record OpeningHoursSnapshot(
         );
 
     /// <summary>The opening status and the hours of a centre that is not closed for good.</summary>
-    public CentreDoors StatusAndHoursOf(OrganisationId id, SiteContext at)
+    public CentreVisitingDetails StatusAndHoursOf(OrganisationId id, SiteContext at)
     {
         var centre = _centres[id];
         return new(

@@ -125,7 +125,7 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
         var network = id.Value == About ? at.NationalNetwork : null;
         var others =
             id.Value == About
-                ? (await grains.PageQueries.OfCentre(null, MaxOthers, cancellation)).RemoveAll(it =>
+                ? (await grains.PageQueries.ListByCentre(null, MaxOthers, cancellation)).RemoveAll(it =>
                     PageId.Fixed.Contains(it.Id)
                 )
                 : [];

@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.CrisisHelp;
 using NetworkBackend.Search;
 using NetworkBackend.SiteSearch;
 using NetworkBackend.Web.Layout;

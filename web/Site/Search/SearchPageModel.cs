@@ -1,4 +1,5 @@
-using NetworkBackend.OpenDoors;
+using NetworkBackend.CrisisHelp;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.SiteSearch;
 using NetworkBackend.Web.Layout;
 
@@ -32,7 +33,7 @@ public sealed record SearchPageModel(PageQuery Query, SiteAnswer Answer, Immutab
         && Answer.LocalHits.IsEmpty;
 
     /// <summary>The centres that stand at the top of the page, and are not repeated below.</summary>
-    public ImmutableArray<Door> FirstCentres => AreCentresFirst ? Surroundings?.DoorsToVisit ?? [] : [];
+    public ImmutableArray<OpeningStatus> FirstCentres => AreCentresFirst ? Surroundings?.DoorsToVisit ?? [] : [];
 
     /// <summary>True in a crisis, and for a question with only words of asking, such as "jeg trenger noen".</summary>
     public bool AreCentresFirst => IsCrisis || Answer is { Words: "", Agenda: [], Place: null };

@@ -1,11 +1,11 @@
 using NetworkBackend.Activities;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Pages;
 using NetworkBackend.Search;
 using NetworkBackend.SiteSearch;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 using NetworkBackend.Web.Pages;
 
 namespace NetworkBackend.Web.Search;
@@ -33,14 +33,14 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
     {
         var words = query.Words ?? "";
         SiteQuestion question = new(words, query.Place, at.Now, query.IsLiteral, query.AfterFound, query.LocalOffset);
-        var found = await grains.SiteSearchQueries.Answer(question, cancellation);
+        var found = await grains.SiteSearchQueries.GetResults(question, cancellation);
         var answer = await RemoveDuplicateAnnouncements(found, cancellation);
 
         // Somebody may write her trouble where the place is asked for.
         var typed = OpenCentresOnPages.IsMoreThanPlaceName(query.Place, answer.Place)
             ? $"{words} {query.Place}"
             : words;
-        var help = await grains.HelpWordQueries.Find(typed, at.Words.Language, cancellation);
+        var help = await grains.HelpWordQueries.ListMatches(typed, at.Words.Language, cancellation);
         SearchPageModel model = new(query, answer, help);
         if (question.IsFirstPage)
         {
@@ -53,7 +53,7 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var page = await renderer.RenderSitePage<SearchPage>(at, model);
-        var doorsOfHits = answer.LocalHits.Select(it => it.Door).OfType<Door>();
+        var doorsOfHits = answer.LocalHits.Select(it => it.Door).OfType<OpeningStatus>();
         return page.WithExpiryAtStatusChange([
             .. model.Surroundings?.Doors ?? [],
             .. answer.Place?.Doors ?? [],
@@ -90,7 +90,7 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var updates = answer.Hits.RemoveAll(it => it.Thing.Kind != ThingKind.Update);
-        var announced = await grains.UpdateQueries.AnnouncedActivities(
+        var announced = await grains.UpdateQueries.ListAnnouncedActivities(
             [.. updates.Select(it => new UpdateId(it.Thing.Id))],
             cancellation
         );

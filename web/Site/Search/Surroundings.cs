@@ -1,19 +1,19 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
 using NetworkBackend.Search;
 using NetworkBackend.SiteSearch;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 
 namespace NetworkBackend.Web.Search;
 
 /// <summary>What there is around the visitor, whatever she asked, so that a gap in a word list hides nothing.</summary>
 /// <param name="Doors">The centres within reach, or else the nearest. Without a place, some open ones.</param>
 /// <param name="Items">The offerings and activities within reach that are no hits. Far from every centre, the remote ones too.</param>
-public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<SiteHit> Items)
+public sealed record Surroundings(ImmutableArray<OpeningStatus> Doors, ImmutableArray<SiteHit> Items)
 {
     private const int FewCentres = 3;
 
@@ -24,10 +24,10 @@ public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<Sit
     public bool IsAnyNear => Doors.Any(IsWithinReach);
 
     /// <summary>The centres of neighbouring towns, which follow the town's own offerings.</summary>
-    public ImmutableArray<Door> FartherDoors => Doors.RemoveAll(it => !IsAnyNear || it.Distance == Doors[0].Distance);
+    public ImmutableArray<OpeningStatus> FartherDoors => Doors.RemoveAll(it => !IsAnyNear || it.Distance == Doors[0].Distance);
 
     /// <summary>A few centres to go to. Within reach, open ones come first.</summary>
-    public ImmutableArray<Door> DoorsToVisit =>
+    public ImmutableArray<OpeningStatus> DoorsToVisit =>
         [.. Doors.OrderByDescending(it => it.CanWalkIn && IsAnyNear).Take(FewCentres)];
 
     internal static async Task<Surroundings> Load(
@@ -39,7 +39,7 @@ public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<Sit
     {
         if (answer.Place is not { } place)
         {
-            return new(await grains.DoorQueries.ToVisit(preferred: [], FewCentres, at.Now, cancellation), Items: []);
+            return new(await grains.OpeningHoursQueries.ListSuggestedCentres(preferred: [], FewCentres, at.Now, cancellation), Items: []);
         }
 
         AgendaSelection selection = new(at.Today, at.Today.AddMonths(3))
@@ -50,7 +50,7 @@ public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<Sit
             WithoutCancelled = true,
             WithAnyTime = true,
         };
-        var agenda = await grains.AgendaQueries.Read(selection, after: null, MaxItems, cancellation);
+        var agenda = await grains.AgendaQueries.ListOccurrences(selection, after: null, MaxItems, cancellation);
         SiteHit[] all =
         [
             .. agenda.Items.Select(it => ToHit(it, at)),
@@ -61,7 +61,7 @@ public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<Sit
         return new(DoorsAround(place), [.. others.OrderBy(it => it.Distance ?? int.MaxValue)]);
     }
 
-    internal static ImmutableArray<Door> DoorsAround(DoorsFromPlace place) =>
+    internal static ImmutableArray<OpeningStatus> DoorsAround(OpeningStatusesNearPlace place) =>
         place.Doors.Any(IsWithinReach)
             ? [.. place.Doors.Where(IsWithinReach)]
             : OpenCentresOnPages.NearestToVisit(place.Doors, FewCentres);
@@ -81,7 +81,7 @@ public sealed record Surroundings(ImmutableArray<Door> Doors, ImmutableArray<Sit
             Place: new SearchCursor(Tier: 0, Number: 0)
         );
 
-    private static bool IsWithinReach(Door door) => door is { TakesVisitors: true, Distance: <= PlaceLocator.Reach };
+    private static bool IsWithinReach(OpeningStatus door) => door is { TakesVisitors: true, Distance: <= PlaceLocator.Reach };
 
     private static SiteHit ToHit(Occurrence date, SiteContext at)
     {

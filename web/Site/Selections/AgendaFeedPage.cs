@@ -22,7 +22,7 @@ internal sealed record AgendaFeedPage(ImmutableArray<ListedItem> Items, AgendaCu
     )
     {
         selection = selection with { WithAnyTime = selection.Selection.WithAnyTime };
-        var agenda = await grains.AgendaQueries.Read(selection, after, limit, cancellation);
+        var agenda = await grains.AgendaQueries.ListOccurrences(selection, after, limit, cancellation);
         var listed = agenda.Items.Select(it => (Item: ListedItem.Of(it, at), it.Cursor)).ToList();
         if (agenda.Next is null)
         {

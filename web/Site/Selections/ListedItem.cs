@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Components;
 using NetworkBackend.Agendas;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Exports;
+using NetworkBackend.Formats.DocumentWriters;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;

@@ -71,7 +71,7 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
         }
 
         AgendaSelection selection = new(today, today) { Selection = choice.Selection, WithAnyTime = true };
-        return !(await grains.AgendaQueries.Read(selection, after: null, limit: 1, cancellation)).AnyTime.IsEmpty;
+        return !(await grains.AgendaQueries.ListOccurrences(selection, after: null, limit: 1, cancellation)).AnyTime.IsEmpty;
     }
 
     private async Task<IEnumerable<ListedItem>> LoadPreview(
@@ -88,7 +88,7 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
         };
         if (choice.ChosenList.Feed is { } feed)
         {
-            var news = await grains.FeedQueries.Select(feed, selection, before: null, ShareChoice.Shown, cancellation);
+            var news = await grains.FeedQueries.ListBySelection(feed, selection, before: null, ShareChoice.Shown, cancellation);
             return news.Entries.Select(it => ListedItem.Of(it, at));
         }
 
@@ -102,7 +102,7 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
 
         if (choice.ChosenList == PublicList.Consultations)
         {
-            var open = await grains.ConsultationQueries.Current(
+            var open = await grains.ConsultationQueries.ListCurrent(
                 selection,
                 after: null,
                 ShareChoice.Shown,
@@ -111,7 +111,7 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
             return open.Select(it => ListedItem.Of(it, at));
         }
 
-        var responses = await grains.ConsultationQueries.Submitted(
+        var responses = await grains.ConsultationQueries.ListSubmittedResponses(
             selection,
             before: null,
             ShareChoice.Shown,

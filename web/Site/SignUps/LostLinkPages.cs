@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 
@@ -63,7 +63,7 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
             return await renderer.RenderDeskPage<LeftPage>(request.Context, activity);
         }
 
-        var mail = await grains.Attention.Mail(Caller.Public, activity.Owner, cancellation);
+        var mail = await grains.NotificationSettings.GetMailPreferences(Caller.Public, activity.Owner, cancellation);
         LostLinkModel model = new(
             activity,
             mail.IsAvailable,

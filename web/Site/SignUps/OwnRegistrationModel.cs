@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 
 namespace NetworkBackend.Web.SignUps;
 

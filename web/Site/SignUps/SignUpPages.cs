@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Attention;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Restores;
 using NetworkBackend.Web.Layout;
@@ -112,7 +112,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var code = signedUp.Value.PrivateCode!;
-        await grains.Mailer.LookNow(cancellation);
+        await grains.Mailer.SendQueuedMail(cancellation);
         return DeskResponse.Redirect(
             request.Context.UrlWithCurrentLanguage(SignUpPaths.OwnRegistration(activity.Id, code)),
             SignUpMessages.SignedUp
@@ -161,10 +161,10 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
 
         var code = request.RouteValues["kode"];
         var evaluation = await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation);
-        var minutes = await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation);
-        var undelivered = await grains.Attention.Undelivered([ownRegistration.Id], cancellation);
+        var minutes = await grains.Minutes(activity.Id).GetMinutes(PrivateLink.Of(code), cancellation);
+        var undelivered = await grains.NotificationSettings.ListUndeliveredMail([ownRegistration.Id], cancellation);
         var trouble = undelivered.FirstOrDefault()?.Trouble ?? MailTrouble.None;
-        var mail = await grains.Attention.Mail(Caller.Public, activity.Owner, cancellation);
+        var mail = await grains.NotificationSettings.GetMailPreferences(Caller.Public, activity.Owner, cancellation);
         var actions = await grains
             .Activity(activity.Id)
             .ListAllowedRegistrationActions(PrivateLink.Of(code), new([ownRegistration.Id]), cancellation);
@@ -178,7 +178,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         )
         {
             Occurrences = await LoadOccurrences(activity, cancellation),
-            CalendarCode = await grains.Activity(activity.Id).FindCalendarCode(PrivateLink.Of(code), cancellation),
+            CalendarCode = await grains.Activity(activity.Id).GetCalendarCode(PrivateLink.Of(code), cancellation),
             CanSendMail = mail.IsAvailable,
             Messages = await grains.Activity(activity.Id).ListReceivedMessages(PrivateLink.Of(code), cancellation),
             Actions = [.. actions.ByRegistration()[ownRegistration.Id]],
@@ -194,7 +194,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             return null;
         }
 
-        var own = await grains.Activity(id).OwnRegistrations(PrivateLink.Of(request.RouteValues["kode"]), cancellation);
+        var own = await grains.Activity(id).ListOwnRegistrations(PrivateLink.Of(request.RouteValues["kode"]), cancellation);
         return own.Succeeded ? own.Value.FirstOrDefault() : null;
     }
 
@@ -216,7 +216,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         };
         if (await FindOwnRegistration(request, cancellation) is not { } ownRegistration)
         {
-            var isRepeated = await activity.FindPrivateLinkCreatedByCommand(command, cancellation) is not null;
+            var isRepeated = await activity.GetPrivateLinkCreatedByCommand(command, cancellation) is not null;
             return isRepeated
                 ? LostLinkPages.RedirectAfterRevokingOwnLink(request)
                 : LostLinkPages.RedirectForInvalidLink(request);
@@ -228,7 +228,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             return await renderer.RenderDeskPage<NotLeftPage>(request.Context, request);
         }
 
-        await grains.Mailer.LookNow(cancellation);
+        await grains.Mailer.SendQueuedMail(cancellation);
         return LostLinkPages.RedirectAfterRevokingOwnLink(request);
     }
 
@@ -242,7 +242,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         return
             request.HasFormNonce
             && request.RouteId<ActivityId>() is { } id
-            && await grains.Activity(id).FindPrivateLinkCreatedByCommand(command, cancellation) is { } code
+            && await grains.Activity(id).GetPrivateLinkCreatedByCommand(command, cancellation) is { } code
             ? DeskResponse.Redirect(
                 request.Context.UrlWithCurrentLanguage(SignUpPaths.OwnRegistration(id, code)),
                 SignUpMessages.LinkReplaced
@@ -264,7 +264,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
 
         var certificate = await grains
             .Activity(id)
-            .IssueCertificate(by, new CertificateQuery(ownRegistration.Id, ActivityFileFormat.Docx), cancellation);
+            .GetCertificate(by, new CertificateQuery(ownRegistration.Id, ActivityFileFormat.Docx), cancellation);
         if (certificate.Succeeded)
         {
             return DeskResponse.WordDocument(certificate.Value.Content) with
@@ -310,7 +310,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var button = request.PressedButton;
         if (button == SignUpButtons.Certificate)
         {
-            var certificate = await activity.IssueCertificate(
+            var certificate = await activity.GetCertificate(
                 command.By,
                 new CertificateQuery(ownRegistration.Id, ActivityFileFormat.Docx, request.ReadLine("deltaker", 200)),
                 cancellation
@@ -403,7 +403,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             );
         }
 
-        await grains.Mailer.LookNow(cancellation);
+        await grains.Mailer.SendQueuedMail(cancellation);
         return DeskResponse.Redirect(
             request.Context.UrlWithCurrentLanguage(SignUpPaths.OwnRegistration(id, newCode)),
             SignUpMessages.LinkReplaced
@@ -415,7 +415,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var code = request.RouteValues["kode"];
         return
             await FindActivity(request, cancellation) is { } activity
-            && (await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation)).Value is { } minutes
+            && (await grains.Minutes(activity.Id).GetMinutes(PrivateLink.Of(code), cancellation)).Value is { } minutes
             ? await renderer.RenderDeskPage<ReadMinutesPage>(request.Context, new MinutesModel(activity, minutes, code))
             : LostLinkPages.RedirectForInvalidLink(request);
     }
@@ -426,8 +426,8 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var code = request.RouteValues["kode"];
         var agreed = request.RouteId<ActivityId>() is { } id
             ? await grains
-                .Proceedings(id)
-                .Agree(
+                .Minutes(id)
+                .ApproveMinutes(
                     request.CreateVisitorCommand() with
                     {
                         By = PrivateLink.Of(code),
@@ -462,5 +462,5 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<ImmutableArray<Occurrence>> LoadOccurrences(
         ActivityView activity,
         CancellationToken cancellation
-    ) => await grains.AgendaQueries.OfActivity(activity.Id, cancellation) is { Succeeded: true } days ? days.Value : [];
+    ) => await grains.AgendaQueries.ListActivityOccurrences(activity.Id, cancellation) is { Succeeded: true } days ? days.Value : [];
 }

@@ -61,7 +61,7 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
 
     private async Task<Outcome<SitePage>> RenderIndex(SiteContext at, CancellationToken cancellation)
     {
-        var newest = await grains.FeedQueries.Page(FeedId.All, long.MaxValue, 1, cancellation);
+        var newest = await grains.FeedQueries.ListEntries(FeedId.All, long.MaxValue, 1, cancellation);
         var lists = newest.IsEmpty ? 0 : (newest[0].Place / PlacesInList) + 1;
         StringBuilder xml = new(
             $"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<sitemapindex xmlns=\"{Namespace}\">\n<sitemap><loc>{at.PublicOrigin}/sitemap-sider.xml</loc></sitemap>\n"
@@ -84,7 +84,7 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
         List<SitemapEntry> pages = [];
         for (var before = first + PlacesInList; before > first; )
         {
-            var entries = await grains.FeedQueries.Page(FeedId.All, before, Batch, cancellation);
+            var entries = await grains.FeedQueries.ListEntries(FeedId.All, before, Batch, cancellation);
             pages.AddRange(
                 entries
                     .Where(it => it.Place >= first)

@@ -28,7 +28,7 @@ internal static class EqualPosts
         {
             // Summaries are equal also if each centre has added its own time and place at the end.
             var updates = await Task.WhenAll(
-                posts.Select(it => grains.SyndicationQueries.PublicUpdate(it.Update, cancellation))
+                posts.Select(it => grains.SyndicationQueries.GetPublicUpdate(it.Update, cancellation))
             );
             var byBody = posts.Zip(updates).GroupBy(it => RenderedBodyOf(it.Second), it => it.First);
             merged = byBody.Where(it => it.Key is not null).Aggregate(merged, MergeIntoFirst);

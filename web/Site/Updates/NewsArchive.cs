@@ -53,7 +53,7 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
                 new FeedCursor(Arrival: before),
                 PageSize
             );
-            page = await grains.FeedQueries.Read(wantedQuery with { WithoutActivities = true }, cancellation);
+            page = await grains.FeedQueries.GetPage(wantedQuery with { WithoutActivities = true }, cancellation);
         }
 
         var older = page.Next?.Arrival is { } next

@@ -4,12 +4,12 @@ using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Html;
 using NetworkBackend.Networks;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 using NetworkBackend.Web.Selections;
 
 namespace NetworkBackend.Web.Updates;
@@ -51,7 +51,7 @@ public sealed record ShownUpdate(
     string BodyHtml,
     string? OriginalWebsiteHost,
     Announced? AnnouncedSource,
-    ImmutableArray<Door> CentresToVisit
+    ImmutableArray<OpeningStatus> CentresToVisit
 )
 {
     /// <summary>The recommendations of a report; null if it has none.</summary>
@@ -126,7 +126,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             { IsJoint: true } => (FeedId.Joint, words.JointNews, words.JointNewsLead),
             _ => (FeedId.All, words.News, null),
         };
-        if (!await grains.FeedQueries.MayRead(Caller.Public, feed, cancellation))
+        if (!await grains.FeedQueries.CanRead(Caller.Public, feed, cancellation))
         {
             return SiteRefusals.NoSuchPage;
         }
@@ -135,7 +135,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         {
             WithoutActivities = true,
         };
-        var (shownEntries, next, _, _) = await grains.FeedQueries.Read(wantedQuery, cancellation);
+        var (shownEntries, next, _, _) = await grains.FeedQueries.GetPage(wantedQuery, cancellation);
         var older = next is null ? null : $"{at.Links.News}?{query.WithoutPosition}eldre={next.Place}";
         ImmutableArray<NewsListLink> choices =
         [
@@ -172,7 +172,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         CancellationToken cancellation
     )
     {
-        if (await grains.SyndicationQueries.PublicUpdate(id, cancellation) is not { } update)
+        if (await grains.SyndicationQueries.GetPublicUpdate(id, cancellation) is not { } update)
         {
             return await RespondForMissingUpdate(at, id, cancellation);
         }
@@ -189,7 +189,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
                 ? uri.IdnHost
                 : null;
         var doors = entry.Centres is [var onlyParty]
-            ? await grains.DoorQueries.ToVisit([onlyParty.Id], DoorsShown, at.Now, cancellation)
+            ? await grains.OpeningHoursQueries.ListSuggestedCentres([onlyParty.Id], DoorsShown, at.Now, cancellation)
             : [];
         var announced = entry.Announces;
         if (announced is { Kind: JointTextKind.OpEd, Consultation: { } opEd })

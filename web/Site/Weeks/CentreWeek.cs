@@ -1,10 +1,10 @@
 using System.Globalization;
 using NetworkBackend.Agendas;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Weeks;
@@ -15,7 +15,7 @@ public sealed record DayOfProgramme(DateOnly Date, string? HoursLine, ImmutableA
 
 /// <summary>A centre's week from Monday to Sunday, for its page, its shared text and its sheet.</summary>
 /// <param name="door">The centre's address and telephone number.</param>
-public sealed class CentreWeek(SiteContext at, PublicDays programme, Door door)
+public sealed class CentreWeek(SiteContext at, PublicDays programme, OpeningStatus door)
 {
     private const int TitlesInPreview = 3;
 
@@ -145,7 +145,7 @@ public sealed class CentreWeek(SiteContext at, PublicDays programme, Door door)
         return new(date, line, [.. withoutRepeats]);
     }
 
-    private static string DescribeOpenDay(DoorDay day, SiteWords words)
+    private static string DescribeOpenDay(OpeningDay day, SiteWords words)
     {
         var hours = words.DescribeHours(day);
         return hours.StartsWith(words.OpenLabel, StringComparison.Ordinal) ? hours : $"{words.OpenLabel} {hours}";

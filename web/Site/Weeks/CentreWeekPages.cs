@@ -41,7 +41,7 @@ internal sealed class CentreWeekPages(IGrainFactory grains, PageRenderer rendere
             return new SitePage(Content: null, at.Links.PathOf(centre));
         }
 
-        if (await grains.DoorQueries.Some([centre], at.Now, cancellation) is not [var door])
+        if (await grains.OpeningHoursQueries.ListStatusesOfCentres([centre], at.Now, cancellation) is not [var door])
         {
             return SiteRefusals.NoSuchPage;
         }

@@ -2,7 +2,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 
 namespace NetworkBackend.Web.Weeks;
 

@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;
 
@@ -41,7 +41,7 @@ public sealed record PublicDays(
             from occurrence in occurrences
             let resumption = takingPlace[ItemOf(occurrence)].FirstOrDefault(it => it.Day > occurrence.Day)
             select WeekRow.Of(occurrence, at, centre, range.First, resumption);
-        var hours = await grains.DoorQueries.Days(centre, range.First, range.Last, cancellation);
+        var hours = await grains.OpeningHoursQueries.ListDays(centre, range.First, range.Last, cancellation);
         return new(centre, range, [.. rows], hours);
     }
 
@@ -60,7 +60,7 @@ public sealed record PublicDays(
         AgendaCursor? next = null;
         do
         {
-            var page = await grains.AgendaQueries.Read(selection, next, PageSize, cancellation);
+            var page = await grains.AgendaQueries.ListOccurrences(selection, next, PageSize, cancellation);
             occurrences.AddRange(page.Items);
             next = page.Next;
         } while (next is not null);

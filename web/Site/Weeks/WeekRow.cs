@@ -2,7 +2,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Weeks;

@@ -53,7 +53,7 @@ internal sealed class ExternalProgrammeEndpoints : IEndpoints
             key =>
                 grains
                     .ExternalProgramme(owner)
-                    .SendOffering(write.Command, key, write.Body.ToWanted(), http.RequestAborted),
+                    .SyncOffering(write.Command, key, write.Body.ToWanted(), http.RequestAborted),
             "/v1/offerings"
         );
 
@@ -70,7 +70,7 @@ internal sealed class ExternalProgrammeEndpoints : IEndpoints
             key =>
                 grains
                     .ExternalProgramme(owner)
-                    .SendActivity(write.Command, key, write.Body.ToWanted(), http.RequestAborted),
+                    .SyncActivity(write.Command, key, write.Body.ToWanted(), http.RequestAborted),
             "/v1/activities"
         );
 
@@ -82,7 +82,7 @@ internal sealed class ExternalProgrammeEndpoints : IEndpoints
         HttpContext http
     ) =>
         Delete(KeyOf(http, write.DeriveId<OfferingId>("off").Value, adoptedId: null), key =>
-            grains.ExternalProgramme(owner).SendOffering(write.Command, key, endedOffering, http.RequestAborted)
+            grains.ExternalProgramme(owner).SyncOffering(write.Command, key, endedOffering, http.RequestAborted)
         );
 
     private static Task<ApiResult<NoContent>> DeleteActivity(
@@ -93,7 +93,7 @@ internal sealed class ExternalProgrammeEndpoints : IEndpoints
         HttpContext http
     ) =>
         Delete(KeyOf(http, write.DeriveId<ActivityId>("act").Value, adoptedId: null), key =>
-            grains.ExternalProgramme(owner).SendActivity(write.Command, key, endedActivity, http.RequestAborted)
+            grains.ExternalProgramme(owner).SyncActivity(write.Command, key, endedActivity, http.RequestAborted)
         );
 
     private static Task<ApiResult<ListResponse<ExternalItemSummaryResponse>>> ListOfferings(

@@ -48,7 +48,7 @@ internal sealed class TokenCallerResolver(IGrainFactory grains, ApiOperations op
         CancellationToken cancellation
     )
     {
-        if (await grains.PersonQueries.Linked(claims.Identity, cancellation) is not { } link)
+        if (await grains.PersonQueries.GetIdentityLink(claims.Identity, cancellation) is not { } link)
         {
             return (null, TokenNotLinkedToPerson);
         }
@@ -58,7 +58,7 @@ internal sealed class TokenCallerResolver(IGrainFactory grains, ApiOperations op
             return (null, NotActingForOrganisation);
         }
 
-        var outcome = await grains.Person(link.Person).ActingFor(link.Organisation ?? actingFor, cancellation);
+        var outcome = await grains.Person(link.Person).GetAuthority(link.Organisation ?? actingFor, cancellation);
         if (!outcome.Succeeded)
         {
             return (null, outcome.Refusal.ToProblem());
@@ -66,7 +66,7 @@ internal sealed class TokenCallerResolver(IGrainFactory grains, ApiOperations op
 
         var credential = claims.DerivePseudoKeyId(outcome.Value.Organisation, link.Credential);
         Caller caller = new(link.Person, outcome.Value.Organisation, outcome.Value.Role, Scopes: [], credential);
-        var access = await grains.Person(link.Person).AccessTo(outcome.Value.Organisation, cancellation);
+        var access = await grains.Person(link.Person).GetAccess(outcome.Value.Organisation, cancellation);
         return (caller with { Generation = access.Generation }, null);
     }
 
@@ -88,7 +88,7 @@ internal sealed class TokenCallerResolver(IGrainFactory grains, ApiOperations op
             return (null, NoScope);
         }
 
-        if (await grains.MemberQueries.WithNumber(claims.Subject, cancellation) is not { } organisation)
+        if (await grains.MemberQueries.GetIdByOrganisationNumber(claims.Subject, cancellation) is not { } organisation)
         {
             return (null, UnknownOrganisation);
         }

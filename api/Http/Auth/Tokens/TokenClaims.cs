@@ -11,7 +11,7 @@ internal sealed record TokenClaims(Issuer Issuer, string Subject, IReadOnlyList<
 {
     /// <summary>
     /// A hash of issuer and subject. The subject can be a national identity number, whose hash is easily reversed, so
-    /// this value is neither stored nor logged: <see cref="IPersonQueries.Linked"/> stores a keyed hash of it.
+    /// this value is neither stored nor logged: <see cref="IPersonQueries.GetIdentityLink"/> stores a keyed hash of it.
     /// </summary>
     public string Identity => Sha256Hex($"{Issuer.Address}\n{Subject}");
 

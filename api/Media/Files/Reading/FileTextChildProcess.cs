@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using NetworkBackend.Formats.PdfAndOfficeText;
 
 namespace NetworkBackend.Api.Files.Reading;
 

@@ -4,6 +4,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using NetworkBackend.Files;
+using NetworkBackend.Formats.PdfAndOfficeText;
 
 namespace NetworkBackend.Api.Files.Reading;
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Api.Push;
+using NetworkBackend.Api.WebSub;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Updates;

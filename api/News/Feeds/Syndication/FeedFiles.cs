@@ -72,7 +72,7 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
 
     /// <summary>False if the list does not exist, or is hidden from the caller.</summary>
     public async Task<bool> CanRead(FeedRequest request, Caller caller, CancellationToken cancellation) =>
-        request.List.Feed is not { } feed || await grains.FeedQueries.MayRead(caller, feed, cancellation);
+        request.List.Feed is not { } feed || await grains.FeedQueries.CanRead(caller, feed, cancellation);
 
     private Task<FeedOutput> ReadListAsFeedOutput(
         FeedRequest request,

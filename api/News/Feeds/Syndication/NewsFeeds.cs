@@ -14,7 +14,7 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
         var feed = request.List.Feed!.Value;
         FeedFilter filter = new(request.Selection, request.Page);
         var modified = await GetLastModified(feed, cancellation);
-        var page = await grains.SyndicationQueries.Read(filter.ToQuery(feed), FeedExtrasToLoad(request), cancellation);
+        var page = await grains.SyndicationQueries.GetPage(filter.ToQuery(feed), FeedExtrasToLoad(request), cancellation);
         var output = ToFeedOutput(request, await AddPicturePasses(request, page, cancellation));
         var selected = request.Selection.IsAll ? [] : output.Words.NamesOfSelectedFilters(feed, request.Selection, at);
         return output with
@@ -30,12 +30,12 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
     {
         var feed = request.List.Feed!.Value;
         var modified = await GetLastModified(feed, cancellation);
-        if (await grains.SyndicationQueries.Archive(feed, number, cancellation) is not { } archive)
+        if (await grains.SyndicationQueries.GetArchive(feed, number, cancellation) is not { } archive)
         {
             return null;
         }
 
-        var name = await grains.SyndicationQueries.NameOf(feed, cancellation);
+        var name = await grains.SyndicationQueries.GetNamedFeed(feed, cancellation);
         SyndicatedPage page = new(name, archive.Entries, archive.Gone, Next: null, archive.Changed, archive.Previous);
         page = await AddPicturePasses(request, page, cancellation);
         return ToFeedOutput(request, page) with { Archive = archive.Link, LastModified = modified };
@@ -47,12 +47,12 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
     public async Task<string?> PathOfArchiveOrFeed(FeedRequest request, long number, CancellationToken cancellation)
     {
         var feed = request.List.Feed!.Value;
-        if (await grains.SyndicationQueries.Archive(feed, number, cancellation) is { } archive)
+        if (await grains.SyndicationQueries.GetArchive(feed, number, cancellation) is { } archive)
         {
             return FeedAddresses.WithRelativeUrls.UrlOf(feed, archive.Link, request.Page.Query);
         }
 
-        var current = await grains.SyndicationQueries.Document(feed, newest: 1, cancellation);
+        var current = await grains.SyndicationQueries.GetSubscriptionDocument(feed, newest: 1, cancellation);
         var isNext = number == 1 + (current.Previous?.Number ?? 0);
         return isNext ? FeedAddresses.WithRelativeUrls.UrlOf(feed, FeedFormat.Atom, request.Page.Query) : null;
     }
@@ -61,7 +61,7 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
     private async Task<ModificationDate?> GetLastModified(FeedId feed, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
-        return ModificationDate.Of(await grains.SyndicationQueries.LastModified(feed, cancellation), now);
+        return ModificationDate.Of(await grains.SyndicationQueries.GetLastModified(feed, cancellation), now);
     }
 
     private async Task<SyndicatedPage> AddPicturePasses(
@@ -76,7 +76,7 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
         }
 
         var pictures = page.Entries.SelectMany(it => it.Figures()).Select(it => it.Picture.Id);
-        var passes = await grains.PicturePasses.Issue(key, [.. pictures], cancellation);
+        var passes = await grains.PicturePasses.ListPasses(key, [.. pictures], cancellation);
         return page with { Entries = [.. page.Entries.Select(WithPasses)] };
 
         SyndicatedEntry WithPasses(SyndicatedEntry entry) =>

@@ -247,7 +247,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
         HttpContext http
     )
     {
-        var changed = await grains.SyndicationQueries.NamedChanged(http.RequestAborted);
+        var changed = await grains.SyndicationQueries.GetNamedFeedsLastModified(http.RequestAborted);
         var feeds = await ListPublicFeeds(grains, http.RequestAborted);
         var content = write(feeds, FeedAddresses.UrlOf(http.Request), FeedWords.ForLanguage(filter.Language));
         return PreparedResponse.Of(content, mediaType, ModificationDate.Of(changed, now));
@@ -261,7 +261,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
         HttpContext http
     )
     {
-        if (await grains.SyndicationQueries.Entry(id, http.RequestAborted) is not null)
+        if (await grains.SyndicationQueries.GetEntry(id, http.RequestAborted) is not null)
         {
             return pages.ResultServingPageAtPath(new SiteLinks("").PathOf(id, null));
         }
@@ -295,7 +295,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
         FeedId? after = null;
         while (true)
         {
-            var page = await grains.SyndicationQueries.Named(after, PageSize, cancellation);
+            var page = await grains.SyndicationQueries.ListNamedFeeds(after, PageSize, cancellation);
             allFeeds.AddRange(page);
             if (page.Length < PageSize)
             {

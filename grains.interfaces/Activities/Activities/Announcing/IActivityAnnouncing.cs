@@ -30,7 +30,7 @@ public interface IActivityAnnouncing : IGrainWithStringKey
 
     /// <summary>Returns the announcements that the caller can read and that still have a text, oldest first.</summary>
     [Alias("announcements")]
-    Task<ImmutableArray<UpdateView>> Announcements(Caller by, CancellationToken cancellation);
+    Task<ImmutableArray<UpdateView>> ListAnnouncements(Caller by, CancellationToken cancellation);
 
     /// <summary>The networks open to the caller: the owner's, and those that a co-organiser coordinates.</summary>
     [Alias("list-available-networks")]

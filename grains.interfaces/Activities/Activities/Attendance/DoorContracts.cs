@@ -8,7 +8,7 @@ namespace NetworkBackend.Activities;
 /// When it ends; null while the activity is postponed or cancelled. It works again on a new date.
 /// </param>
 [GenerateSerializer, Immutable, Alias("door-link")]
-public sealed partial record DoorLink(string Code, DateTimeOffset? Until)
+public sealed partial record CheckInLink(string Code, DateTimeOffset? Until)
 {
     /// <summary>Omits the code, so that logs never contain it.</summary>
     public override string ToString() => $"DoorLink {{ Until = {Until} }}";
@@ -19,7 +19,7 @@ public sealed partial record DoorLink(string Code, DateTimeOffset? Until)
 /// <param name="IsOpen">True from three hours before the beginning. There are no names before.</param>
 /// <param name="People">Those who come to the door or wait for a seat.</param>
 [GenerateSerializer, Immutable, Alias("door-view")]
-public sealed partial record DoorView(ActivityView Activity, bool IsOpen, ImmutableArray<DoorPerson> People)
+public sealed partial record CheckInList(ActivityView Activity, bool IsOpen, ImmutableArray<CheckInParticipant> People)
 {
     /// <summary>How many people have come, guests included.</summary>
     [Id(0)]
@@ -39,4 +39,4 @@ public sealed partial record DoorView(ActivityView Activity, bool IsOpen, Immuta
 /// <param name="Name">The name; null if it was erased.</param>
 /// <param name="Party">The number of people.</param>
 [GenerateSerializer, Immutable, Alias("door-person")]
-public sealed partial record DoorPerson(RegistrationId Id, string? Name, int Party, RegistrationState State);
+public sealed partial record CheckInParticipant(RegistrationId Id, string? Name, int Party, RegistrationState State);

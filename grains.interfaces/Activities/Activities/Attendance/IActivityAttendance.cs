@@ -28,18 +28,18 @@ public interface IActivityAttendance : IGrainWithStringKey
     /// whoever made it, and with the day after the activity.
     /// </summary>
     [Alias("make-door-link")]
-    Task<Outcome<DoorLink>> MakeDoorLink(Command command, CancellationToken cancellation);
+    Task<Outcome<CheckInLink>> CreateCheckInLink(Command command, CancellationToken cancellation);
 
     /// <summary>Withdraws the link for the door, effective at once. For organisers. Idempotent.</summary>
     [Alias("withdraw-door-link")]
-    Task<Refusal?> WithdrawDoorLink(Command command, CancellationToken cancellation);
+    Task<Refusal?> RevokeCheckInLink(Command command, CancellationToken cancellation);
 
     /// <summary>
     /// Records that a participant came, or reverts it, with the code of the link for the door. The caller is not
     /// recorded.
     /// </summary>
     [Alias("set-attendance-by-door-link")]
-    Task<Refusal?> SetAttendanceByDoorLink(
+    Task<Refusal?> SetAttendanceByCheckInLink(
         Command command,
         string code,
         RegistrationId id,
@@ -49,14 +49,14 @@ public interface IActivityAttendance : IGrainWithStringKey
 
     /// <summary>Returns the link for the door to organisers; null if there is none that works.</summary>
     [Alias("door-link")]
-    Task<DoorLink?> DoorLink(Caller by, CancellationToken cancellation);
+    Task<CheckInLink?> GetCheckInLink(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Returns who comes to the door, to whoever has the code of the link; <c>activity.no_door_link</c> if it does not
     /// work.
     /// </summary>
     [Alias("get-check-in-list")]
-    Task<Outcome<DoorView>> GetCheckInList(CheckInQuery query, CancellationToken cancellation);
+    Task<Outcome<CheckInList>> GetCheckInList(CheckInQuery query, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the certificate of attendance, for the participant and for organisers. Available once an organiser has
@@ -64,5 +64,5 @@ public interface IActivityAttendance : IGrainWithStringKey
     /// <c>registration.not_found</c>.
     /// </summary>
     [Alias("issue-certificate")]
-    Task<Outcome<ActivityFile>> IssueCertificate(Caller by, CertificateQuery request, CancellationToken cancellation);
+    Task<Outcome<ActivityFile>> GetCertificate(Caller by, CertificateQuery request, CancellationToken cancellation);
 }

@@ -32,7 +32,7 @@ public interface IActivityCoOrganising : IGrainWithStringKey
     /// centre's grain. Idempotent.
     /// </summary>
     [Alias("follow-closing-down")]
-    Task FollowClosingDown(OrganisationId centre, CancellationToken cancellation);
+    Task ApplyCentreClosure(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Records that an organisation has read that the owner removed it. Idempotent.</summary>
     [Alias("acknowledge-own-removal")]

@@ -38,7 +38,7 @@ public interface IActivityEditing : IGrainWithStringKey
         Command command,
         long? basedOn,
         ActivityChange change,
-        ShapeChange shape,
+        ScheduleChange shape,
         CancellationToken cancellation
     );
 
@@ -48,10 +48,10 @@ public interface IActivityEditing : IGrainWithStringKey
     /// the reason.
     /// </summary>
     [Alias("change-format-schedule-or-cancel")]
-    Task<Outcome<ShapeOutcome>> ChangeFormatScheduleOrCancel(
+    Task<Outcome<ScheduleChangeResult>> ChangeFormatScheduleOrCancel(
         Command command,
         long? basedOn,
-        ShapeChange change,
+        ScheduleChange change,
         bool isDryRun,
         CancellationToken cancellation
     );
@@ -67,18 +67,18 @@ public interface IActivityEditing : IGrainWithStringKey
 
     /// <summary>Follows a change to its house or its offering, and tells those for whom something differs.</summary>
     [Alias("on-venue-or-offering-changed")]
-    Task OnVenueOrOfferingChanged(Command command, WatchedChange change, CancellationToken cancellation);
+    Task ApplyVenueOrOfferingChange(Command command, WatchedChange change, CancellationToken cancellation);
 
     /// <summary>Returns what <see cref="EditWithFormatAndSchedule"/> would do to the participants, and changes nothing.</summary>
     [Alias("preview-effect-on-participants")]
-    Task<Outcome<ShapeOutcome>> PreviewEffectOnParticipants(
+    Task<Outcome<ScheduleChangeResult>> PreviewEffectOnParticipants(
         Caller by,
         ActivityChange change,
-        ShapeChange? shape,
+        ScheduleChange? shape,
         CancellationToken cancellation
     );
 
-    /// <summary>Returns whom <see cref="OnVenueOrOfferingChanged"/> would tell, and changes nothing.</summary>
+    /// <summary>Returns whom <see cref="ApplyVenueOrOfferingChange"/> would tell, and changes nothing.</summary>
     [Alias("preview-venue-or-offering-change")]
     Task<AffectedActivity> PreviewVenueOrOfferingChange(
         Caller by,

@@ -20,7 +20,7 @@ public interface IActivityReconciling : IGrainWithStringKey
 
     /// <summary>Returns how the activity differs from what is wanted, and changes nothing.</summary>
     [Alias("compare-with-wanted")]
-    Task<Outcome<ProgrammeComparison>> CompareWithWanted(
+    Task<Outcome<ProgrammeComparison>> PreviewReconciliation(
         Caller by,
         Reconciliation reconciliation,
         WantedActivity wanted,

@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
 
 namespace NetworkBackend.Activities;
@@ -41,7 +41,7 @@ public enum Unanswered
 /// <param name="Unanswered">What happens to participants who do not choose.</param>
 /// <param name="Reason">The public reason.</param>
 [GenerateSerializer, Immutable, Alias("shape-change")]
-public sealed partial record ShapeChange(
+public sealed partial record ScheduleChange(
     ActivityShape To,
     PoolPlan? Physical,
     PoolPlan? Digital,
@@ -88,12 +88,12 @@ public sealed partial record ShapeChange(
 /// <param name="Consequences">The registrations that change.</param>
 /// <param name="IsDryRun">True if nothing was changed.</param>
 [GenerateSerializer, Immutable, Alias("shape-outcome")]
-public sealed partial record ShapeOutcome(
+public sealed partial record ScheduleChangeResult(
     ActivityView Activity,
     int Kept,
     int Asked,
     DateTimeOffset? ChooseUntil,
-    ImmutableArray<ShapeConsequence> Consequences,
+    ImmutableArray<ScheduleChangeConsequence> Consequences,
     bool IsDryRun
 )
 {
@@ -110,7 +110,7 @@ public sealed partial record ShapeOutcome(
 /// <param name="Mode">The attendance mode after.</param>
 /// <param name="HasToChoose">True if the participant has to choose.</param>
 [GenerateSerializer, Immutable, Alias("shape-consequence")]
-public sealed partial record ShapeConsequence(
+public sealed partial record ScheduleChangeConsequence(
     RegistrationId Id,
     RegistrationState Was,
     AttendanceMode WasIn,

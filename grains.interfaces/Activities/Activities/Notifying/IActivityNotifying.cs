@@ -30,7 +30,7 @@ public interface IActivityNotifying : IGrainWithStringKey
 
     /// <summary>Returns what calls are about. Empty for callers who may not see the participants.</summary>
     [Alias("read-call-log")]
-    Task<CallLog> ReadCallLog(Caller by, CancellationToken cancellation);
+    Task<CallLog> GetCallLog(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Undoes <see cref="MarkParticipantAsContacted"/>, if <see cref="CallLog.Calls"/> has that call. For organisers.

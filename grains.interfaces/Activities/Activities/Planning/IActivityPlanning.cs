@@ -28,5 +28,5 @@ public interface IActivityPlanning : IGrainWithStringKey
     /// and rules, without any people. For organisers.
     /// </summary>
     [Alias("plan-copy")]
-    Task<Outcome<NewActivity>> PlanCopy(Caller by, ActivityAgain again, CancellationToken cancellation);
+    Task<Outcome<NewActivity>> PreviewCopy(Caller by, ActivityCopyRequest again, CancellationToken cancellation);
 }

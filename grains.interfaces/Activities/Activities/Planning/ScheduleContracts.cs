@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 
 namespace NetworkBackend.Activities;
 

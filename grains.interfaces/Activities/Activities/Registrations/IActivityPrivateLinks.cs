@@ -9,7 +9,7 @@ public interface IActivityPrivateLinks : IGrainWithStringKey
     /// details.
     /// </summary>
     [Alias("show-private-link")]
-    Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation);
+    Task<Outcome<string>> RevealPrivateLink(Command command, RegistrationId id, CancellationToken cancellation);
 
     /// <summary>
     /// Ends both private links of a registration, and returns it with the code of a new one. The participant gets a new
@@ -33,18 +33,18 @@ public interface IActivityPrivateLinks : IGrainWithStringKey
     /// is sent twice has the old link.
     /// </summary>
     [Alias("find-private-link-created-by-command")]
-    Task<string?> FindPrivateLinkCreatedByCommand(Command command, CancellationToken cancellation);
+    Task<string?> GetPrivateLinkCreatedByCommand(Command command, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the code in the address of the caller's own calendar; null without a registration. It opens nothing else,
     /// and ends when the private links are replaced.
     /// </summary>
     [Alias("find-calendar-code")]
-    Task<string?> FindCalendarCode(Caller by, CancellationToken cancellation);
+    Task<string?> GetCalendarCode(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns what the calendar with this code has to know, also after the participant was erased.</summary>
     [Alias("read-calendar-seat")]
-    Task<CalendarSeat> ReadCalendarSeat(string code, CancellationToken cancellation);
+    Task<CalendarSeat> GetCalendarSeat(string code, CancellationToken cancellation);
 }
 
 /// <summary>All that a participant's calendar address tells about her, in the order in which it usually changes.</summary>

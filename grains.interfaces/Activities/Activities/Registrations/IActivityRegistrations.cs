@@ -9,7 +9,7 @@ public interface IActivityRegistrations : IGrainWithStringKey
     /// order of arrival.
     /// </summary>
     [Alias("register")]
-    Task<Outcome<RegistrationView>> Register(
+    Task<Outcome<RegistrationView>> RegisterParticipant(
         Command command,
         NewRegistration registration,
         CancellationToken cancellation
@@ -112,13 +112,13 @@ public interface IActivityRegistrations : IGrainWithStringKey
     /// Returns the caller's own registration or, for organisers, any; <c>registration.not_found</c> for other callers.
     /// </summary>
     [Alias("registration")]
-    Task<Outcome<RegistrationView>> Registration(Caller by, RegistrationId id, CancellationToken cancellation);
+    Task<Outcome<RegistrationView>> GetRegistration(Caller by, RegistrationId id, CancellationToken cancellation);
 
     /// <summary>
     /// Returns registrations in order of arrival, after a cursor, at most <paramref name="limit"/>. For organisers.
     /// </summary>
     [Alias("registrations")]
-    Task<Outcome<ImmutableArray<RegistrationView>>> Registrations(
+    Task<Outcome<ImmutableArray<RegistrationView>>> ListRegistrations(
         Caller by,
         RegistrationState? state,
         RegistrationId? after,
@@ -131,7 +131,7 @@ public interface IActivityRegistrations : IGrainWithStringKey
     /// what they sent.
     /// </summary>
     [Alias("visible-registrations")]
-    Task<Outcome<ImmutableArray<RegistrationView>>> VisibleRegistrations(
+    Task<Outcome<ImmutableArray<RegistrationView>>> ListVisibleRegistrations(
         Caller by,
         RegistrationState? state,
         RegistrationId? after,
@@ -144,7 +144,7 @@ public interface IActivityRegistrations : IGrainWithStringKey
     /// the stored details.
     /// </summary>
     [Alias("own-registrations")]
-    Task<Outcome<ImmutableArray<RegistrationView>>> OwnRegistrations(Caller by, CancellationToken cancellation);
+    Task<Outcome<ImmutableArray<RegistrationView>>> ListOwnRegistrations(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns what the caller can do with some registrations now.</summary>
     [Alias("list-allowed-registration-actions")]
@@ -159,7 +159,7 @@ public interface IActivityRegistrations : IGrainWithStringKey
     /// <paramref name="limit"/>. For organisers.
     /// </summary>
     [Alias("waitlist-journal")]
-    Task<Outcome<ImmutableArray<SeatEntry>>> WaitlistJournal(
+    Task<Outcome<ImmutableArray<SeatEntry>>> ListSeatAssignments(
         Caller by,
         SeatCursor? after,
         int limit,

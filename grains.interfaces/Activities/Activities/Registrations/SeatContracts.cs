@@ -1,4 +1,4 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 
 namespace NetworkBackend.Activities;
 

@@ -40,7 +40,7 @@ public interface IActivityReporting : IGrainWithStringKey
     /// Returns the number of participants from each organisation, until that is erased. For organisers.
     /// </summary>
     [Alias("count-participants-by-organisation")]
-    Task<Outcome<ImmutableArray<OriginCount>>> CountParticipantsByOrganisation(
+    Task<Outcome<ImmutableArray<OriginCount>>> ListParticipantCountsByOrganisation(
         Caller by,
         CancellationToken cancellation
     );

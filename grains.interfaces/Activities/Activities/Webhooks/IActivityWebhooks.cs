@@ -6,5 +6,5 @@ public interface IActivityWebhooks : IGrainWithStringKey
 {
     /// <summary>Creates deliveries for the next changes. Only the dispatcher calls it. Idempotent.</summary>
     [Alias("report-registration-changes")]
-    Task ReportRegistrationChanges(CancellationToken cancellation);
+    Task QueueRegistrationWebhooks(CancellationToken cancellation);
 }

@@ -1,4 +1,4 @@
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;

@@ -12,7 +12,7 @@ public interface IExternalProgrammeGrain : IGrainWithStringKey
 {
     /// <summary>Creates, adopts, changes or ends the offering with a program's id. Idempotent.</summary>
     [Alias("send-offering")]
-    Task<Outcome<ExternalItemResult>> SendOffering(
+    Task<Outcome<ExternalItemResult>> SyncOffering(
         Command command,
         ExternalItemKey key,
         WantedOffering wanted,
@@ -21,7 +21,7 @@ public interface IExternalProgrammeGrain : IGrainWithStringKey
 
     /// <summary>The same for an activity.</summary>
     [Alias("send-activity")]
-    Task<Outcome<ExternalItemResult>> SendActivity(
+    Task<Outcome<ExternalItemResult>> SyncActivity(
         Command command,
         ExternalItemKey key,
         WantedActivity wanted,

@@ -17,7 +17,7 @@ public interface IConsultationDetails : IGrainWithStringKey
     /// moves the reminders, and reopens what the old one had closed. Idempotent.
     /// </summary>
     [Alias("change")]
-    Task<Outcome<ConsultationView>> Change(
+    Task<Outcome<ConsultationView>> Edit(
         Command command,
         long? basedOn,
         ConsultationChange change,

@@ -96,7 +96,7 @@ public sealed partial record AmendmentView(
 /// The conflict of an open amendment with the current section; null if it can be accepted.
 /// </param>
 [GenerateSerializer, Immutable, Alias("amendment-shown")]
-public sealed partial record AmendmentShown(
+public sealed partial record AmendmentWithDiff(
     AmendmentView Amendment,
     ImmutableArray<DifferenceRun> Runs,
     AmendmentCollision? Collision

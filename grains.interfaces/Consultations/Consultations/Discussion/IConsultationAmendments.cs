@@ -6,7 +6,7 @@ public interface IConsultationAmendments : IGrainWithStringKey
 {
     /// <summary>Proposes an amendment to one version of a section.</summary>
     [Alias("propose-amendment")]
-    Task<Outcome<AmendmentShown>> ProposeAmendment(
+    Task<Outcome<AmendmentWithDiff>> ProposeAmendment(
         Command command,
         int section,
         ProposedAmendment amendment,
@@ -27,7 +27,7 @@ public interface IConsultationAmendments : IGrainWithStringKey
 
     /// <summary>Gives an open amendment an explanation, or replaces it. For its author's organisation.</summary>
     [Alias("explain-amendment")]
-    Task<Outcome<AmendmentShown>> ExplainAmendment(
+    Task<Outcome<AmendmentWithDiff>> ExplainAmendment(
         Command command,
         AmendmentExplanation explanation,
         CancellationToken cancellation
@@ -35,7 +35,7 @@ public interface IConsultationAmendments : IGrainWithStringKey
 
     /// <summary>Withdraws an open amendment. For its author's organisation. Idempotent.</summary>
     [Alias("withdraw-amendment")]
-    Task<Outcome<AmendmentShown>> WithdrawAmendment(
+    Task<Outcome<AmendmentWithDiff>> WithdrawAmendment(
         Command command,
         AmendmentWithdrawal withdrawal,
         CancellationToken cancellation
@@ -46,7 +46,7 @@ public interface IConsultationAmendments : IGrainWithStringKey
     /// and closes the old one. For the organisation that proposed it.
     /// </summary>
     [Alias("renew-amendment")]
-    Task<Outcome<AmendmentShown>> RenewAmendment(Command command, int id, int basedOn, CancellationToken cancellation);
+    Task<Outcome<AmendmentWithDiff>> RenewAmendment(Command command, int id, int basedOn, CancellationToken cancellation);
 
     /// <summary>
     /// Accepts an amendment, and merges it into the current text or takes the caller's own wording. If the same
@@ -54,7 +54,7 @@ public interface IConsultationAmendments : IGrainWithStringKey
     /// has changed since the version on which the caller saw the result.
     /// </summary>
     [Alias("accept-and-merge-amendment")]
-    Task<Outcome<AmendmentShown>> AcceptAndMergeAmendment(
+    Task<Outcome<AmendmentWithDiff>> AcceptAndMergeAmendment(
         Command command,
         AmendmentAcceptance acceptance,
         CancellationToken cancellation
@@ -62,7 +62,7 @@ public interface IConsultationAmendments : IGrainWithStringKey
 
     /// <summary>Rejects an amendment, with a reason.</summary>
     [Alias("reject-amendment")]
-    Task<Outcome<AmendmentShown>> RejectAmendment(
+    Task<Outcome<AmendmentWithDiff>> RejectAmendment(
         Command command,
         int id,
         string reason,
@@ -71,11 +71,11 @@ public interface IConsultationAmendments : IGrainWithStringKey
 
     /// <summary>Returns an amendment with its changes.</summary>
     [Alias("amendment")]
-    Task<Outcome<AmendmentShown>> Amendment(Caller by, int id, CancellationToken cancellation);
+    Task<Outcome<AmendmentWithDiff>> GetAmendment(Caller by, int id, CancellationToken cancellation);
 
     /// <summary>Returns amendments after a cursor, oldest first, at most <paramref name="limit"/>.</summary>
     [Alias("amendments")]
-    Task<Outcome<ImmutableArray<AmendmentView>>> Amendments(
+    Task<Outcome<ImmutableArray<AmendmentView>>> ListAmendments(
         Caller by,
         AmendmentState? state,
         int after,

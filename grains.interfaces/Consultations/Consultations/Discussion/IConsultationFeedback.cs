@@ -38,7 +38,7 @@ public interface IConsultationFeedback : IGrainWithStringKey
 
     /// <summary>Returns a section's comments after a cursor, oldest first, at most <paramref name="limit"/>.</summary>
     [Alias("comments")]
-    Task<Outcome<ImmutableArray<CommentView>>> Comments(
+    Task<Outcome<ImmutableArray<CommentView>>> ListComments(
         Caller by,
         int section,
         int after,

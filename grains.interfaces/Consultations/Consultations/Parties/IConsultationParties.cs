@@ -55,7 +55,7 @@ public interface IConsultationParties : IGrainWithStringKey
 
     /// <summary>Returns the parties that the caller can take off with <see cref="RemoveParty"/>.</summary>
     [Alias("removable-parties")]
-    Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation);
+    Task<ImmutableArray<OrganisationId>> ListRemovableParties(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns the next steps that the response requires from a participating organisation.</summary>
     [Alias("list-next-steps-for-party")]

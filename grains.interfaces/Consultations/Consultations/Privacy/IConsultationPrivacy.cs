@@ -18,7 +18,7 @@ public interface IConsultationPrivacy : IGrainWithStringKey
     /// For editors of the lead. Idempotent.
     /// </summary>
     [Alias("redact")]
-    Task<Outcome<ResponseView>> Redact(Command command, ResponseRedaction redaction, CancellationToken cancellation);
+    Task<Outcome<ResponseView>> RedactResponse(Command command, ResponseRedaction redaction, CancellationToken cancellation);
 
     /// <summary>
     /// Returns findings of possible personal data, first in sections and then in verdicts, after a cursor, at most
@@ -53,10 +53,10 @@ public interface IConsultationPrivacy : IGrainWithStringKey
 
     /// <summary>The parts that the caller may search, with their texts.</summary>
     [Alias("searchable-parts")]
-    Task<ImmutableArray<SearchablePart>> SearchableParts(Caller by, CancellationToken cancellation);
+    Task<ImmutableArray<SearchablePart>> ListSearchableParts(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// True if each of these words is in one of the <see cref="SearchableParts"/>.
+    /// True if each of these words is in one of the <see cref="ListSearchableParts"/>.
     /// </summary>
     [Alias("contains-words")]
     Task<bool> ContainsWords(Caller by, string words, CancellationToken cancellation);
@@ -65,5 +65,5 @@ public interface IConsultationPrivacy : IGrainWithStringKey
     /// The parts that the caller may search and that have all these words; without words, all of them.
     /// </summary>
     [Alias("find-parts-with-words")]
-    Task<ImmutableArray<TextPart>> FindPartsWithWords(Caller by, string words, CancellationToken cancellation);
+    Task<ImmutableArray<TextPart>> ListPartsWithWords(Caller by, string words, CancellationToken cancellation);
 }

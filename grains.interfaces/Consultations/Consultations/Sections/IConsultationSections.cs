@@ -19,7 +19,7 @@ public interface IConsultationSections : IGrainWithStringKey
 
     /// <summary>Lists what an edit changes in a section, and which changes may undo somebody's work.</summary>
     [Alias("review-edit")]
-    Task<Outcome<EditReview>> ReviewEdit(Caller by, EditToReview edit, CancellationToken cancellation);
+    Task<Outcome<EditReview>> PreviewSectionEdit(Caller by, EditToReview edit, CancellationToken cancellation);
 
     /// <summary>
     /// Moves a section before another one, or to the end. A deleted one comes back. Numbers stay the same. For the
@@ -45,15 +45,15 @@ public interface IConsultationSections : IGrainWithStringKey
 
     /// <summary>Returns the current version of a section.</summary>
     [Alias("section")]
-    Task<Outcome<SectionView>> Section(Caller by, int number, CancellationToken cancellation);
+    Task<Outcome<SectionView>> GetSection(Caller by, int number, CancellationToken cancellation);
 
     /// <summary>Returns a section as of one version.</summary>
     [Alias("section-at-version")]
-    Task<Outcome<SectionView>> SectionAtVersion(Caller by, int number, int version, CancellationToken cancellation);
+    Task<Outcome<SectionView>> GetSectionAtVersion(Caller by, int number, int version, CancellationToken cancellation);
 
     /// <summary>Returns a section's versions after a cursor, oldest first, at most <paramref name="limit"/>.</summary>
     [Alias("section-versions")]
-    Task<Outcome<ImmutableArray<SectionVersion>>> SectionVersions(
+    Task<Outcome<ImmutableArray<SectionVersion>>> ListSectionVersions(
         Caller by,
         int number,
         int after,
@@ -66,7 +66,7 @@ public interface IConsultationSections : IGrainWithStringKey
     /// <paramref name="to"/>.
     /// </summary>
     [Alias("section-difference")]
-    Task<Outcome<VersionDifference>> SectionDifference(
+    Task<Outcome<VersionDifference>> GetSectionDifference(
         Caller by,
         int number,
         int? from,

@@ -13,7 +13,7 @@ public interface ISectionWritersGrain : IGrainWithStringKey
     /// Registers an editor, and returns the organisations of the others who edited the section in the last two minutes.
     /// </summary>
     [Alias("come")]
-    Task<ImmutableArray<OrganisationId>> Come(
+    Task<ImmutableArray<OrganisationId>> RegisterEditor(
         OrganisationId organisation,
         KeyId? session,
         CancellationToken cancellation

@@ -43,7 +43,7 @@ public interface IConsultationSigning : IGrainWithStringKey
     /// the signature is valid.
     /// </summary>
     [Alias("difference-since-verdict")]
-    Task<Outcome<ImmutableArray<SectionDifference>>> DifferenceSinceVerdict(
+    Task<Outcome<ImmutableArray<SectionDifference>>> ListDifferencesSinceVerdict(
         Caller by,
         OrganisationId centre,
         CancellationToken cancellation

@@ -10,7 +10,7 @@ public interface IConsultationSubmission : IGrainWithStringKey
     /// announced at once.
     /// </summary>
     [Alias("submit")]
-    Task<Outcome<SubmissionView>> Submit(Command command, NewSubmission submission, CancellationToken cancellation);
+    Task<Outcome<SubmissionView>> SubmitResponse(Command command, NewSubmission submission, CancellationToken cancellation);
 
     /// <summary>
     /// Deletes the fixed file, so that the work goes on. Its contact person stays. For the lead. Idempotent.
@@ -23,7 +23,7 @@ public interface IConsultationSubmission : IGrainWithStringKey
     /// there is none, and for all but the lead.
     /// </summary>
     [Alias("find-kept-contact")]
-    Task<ResponseContact?> FindKeptContact(Caller by, CancellationToken cancellation);
+    Task<ResponseContact?> GetRetainedContact(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Updates the details of how the response was sent and received. <paramref name="basedOn"/> is the consultation's
@@ -54,22 +54,22 @@ public interface IConsultationSubmission : IGrainWithStringKey
     /// state gives equal bytes; after submission, the submitted file is returned.
     /// </summary>
     [Alias("export")]
-    Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation);
+    Task<Outcome<ResponseFile>> GetResponseFile(Caller by, ResponseFormat format, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the submission, or <c>submission.not_found</c>. The lead's editors also get a fixed file that waits to
     /// be sent.
     /// </summary>
     [Alias("submission")]
-    Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation);
+    Task<Outcome<SubmissionView>> GetSubmission(Caller by, CancellationToken cancellation);
 
-    /// <summary>Returns the exact bytes of the <see cref="Submission"/>.</summary>
+    /// <summary>Returns the exact bytes of the <see cref="GetSubmission"/>.</summary>
     [Alias("submitted-file")]
-    Task<Outcome<ResponseFile>> SubmittedFile(Caller by, CancellationToken cancellation);
+    Task<Outcome<ResponseFile>> GetSubmittedFile(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// The submitted text in Markdown: its title and sections, without letterhead or verdicts. Public.
     /// </summary>
     [Alias("submitted-text")]
-    Task<Outcome<string>> SubmittedText(CancellationToken cancellation);
+    Task<Outcome<string>> GetSubmittedText(CancellationToken cancellation);
 }

@@ -6,7 +6,7 @@ namespace NetworkBackend.Feeds.Syndication;
 
 /// <summary>
 /// Reads feeds with full entries, to render Atom, RSS and JSON Feed documents. It does not check permissions: call
-/// <see cref="IFeedQueries.MayRead"/> first. Stateless; any key works.
+/// <see cref="IFeedQueries.CanRead"/> first. Stateless; any key works.
 /// </summary>
 [Alias("syndication-queries"), GrainKey('q', "syndication")]
 public interface ISyndicationQueries : IGrainWithStringKey
@@ -16,48 +16,48 @@ public interface ISyndicationQueries : IGrainWithStringKey
 
     /// <summary>Returns a page of a feed, whole or selected.</summary>
     [Alias("read")]
-    Task<SyndicatedPage> Read(FeedQuery query, FeedExtras extras, CancellationToken cancellation);
+    Task<SyndicatedPage> GetPage(FeedQuery query, FeedExtras extras, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the time of the last event of a feed or of the last public change, whichever is later.
     /// </summary>
     [Alias("last-modified")]
-    Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation);
+    Task<DateTimeOffset?> GetLastModified(FeedId feed, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the subscription document: the newest entries, and all changes since the newest archive page.
     /// </summary>
     [Alias("document")]
-    Task<FeedDocument> Document(FeedId feed, int newest, CancellationToken cancellation);
+    Task<FeedDocument> GetSubscriptionDocument(FeedId feed, int newest, CancellationToken cancellation);
 
     /// <summary>Returns the current state of an archive page; null if it does not exist, or not yet.</summary>
     [Alias("archive")]
-    Task<FeedArchive?> Archive(FeedId feed, long number, CancellationToken cancellation);
+    Task<FeedArchive?> GetArchive(FeedId feed, long number, CancellationToken cancellation);
 
     /// <summary>
     /// Returns a public update; null if there is none, or if it has not reached the feed of all updates yet.
     /// </summary>
     [Alias("entry")]
-    Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation);
+    Task<SyndicatedEntry?> GetEntry(UpdateId update, CancellationToken cancellation);
 
-    /// <summary>Like <see cref="Entry"/>, with what the update's own page needs besides.</summary>
+    /// <summary>Like <see cref="GetEntry"/>, with what the update's own page needs besides.</summary>
     [Alias("public-update")]
-    Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation);
+    Task<PublicUpdate?> GetPublicUpdate(UpdateId update, CancellationToken cancellation);
 
     /// <summary>Returns the feeds of centres by id, then those of networks by id, after a cursor.</summary>
     [Alias("named")]
-    Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation);
+    Task<ImmutableArray<NamedFeed>> ListNamedFeeds(FeedId? after, int limit, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns when a centre or network was last added or changed, as an upper bound for <see cref="Named"/>; null if
+    /// Returns when a centre or network was last added or changed, as an upper bound for <see cref="ListNamedFeeds"/>; null if
     /// there are none.
     /// </summary>
     [Alias("named-changed")]
-    Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation);
+    Task<DateTimeOffset?> GetNamedFeedsLastModified(CancellationToken cancellation);
 
     /// <summary>Returns the display name of a feed.</summary>
     [Alias("name-of")]
-    Task<NamedFeed> NameOf(FeedId feed, CancellationToken cancellation);
+    Task<NamedFeed> GetNamedFeed(FeedId feed, CancellationToken cancellation);
 }
 
 /// <summary>A published update for everybody, from the read model.</summary>

@@ -17,7 +17,7 @@ public interface IUpdateCoPublishing : IGrainWithStringKey
 
     /// <summary>Takes back an invitation that the centre has not answered. Idempotent.</summary>
     [Alias("take-back-invitation")]
-    Task<Outcome<UpdateView>> TakeBackInvitation(
+    Task<Outcome<UpdateView>> RevokeInvitation(
         Command command,
         OrganisationId centre,
         CancellationToken cancellation
@@ -54,5 +54,5 @@ public interface IUpdateCoPublishing : IGrainWithStringKey
     /// again said no to. Null if nothing has changed, or if the caller cannot read for that centre.
     /// </summary>
     [Alias("find-changes-since-answer")]
-    Task<ChangesSinceAnswer?> FindChangesSinceAnswer(Caller by, OrganisationId centre, CancellationToken cancellation);
+    Task<ChangesSinceAnswer?> GetChangesSinceAnswer(Caller by, OrganisationId centre, CancellationToken cancellation);
 }

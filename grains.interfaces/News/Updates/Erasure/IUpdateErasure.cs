@@ -5,7 +5,7 @@ namespace NetworkBackend.Updates;
 /// <summary>The permanent erasure of an update's texts and pictures.</summary>
 /// <remarks>
 /// An erasure of texts also erases the link to the update's original. The owner's other updates with the same text or
-/// photo become a task, until <see cref="ReviewSimilar"/> decides about them.
+/// photo become a task, until <see cref="ReviewSimilarUpdates"/> decides about them.
 /// </remarks>
 [Alias("update-erasure")]
 public interface IUpdateErasure : IGrainWithStringKey
@@ -31,7 +31,7 @@ public interface IUpdateErasure : IGrainWithStringKey
 
     /// <summary>Drops a deleted picture, and erases its captions and credits in all revisions. Idempotent.</summary>
     [Alias("forget-picture")]
-    Task<bool> ForgetPicture(PictureId picture, CancellationToken cancellation);
+    Task<bool> RemoveDeletedPicture(PictureId picture, CancellationToken cancellation);
 
     /// <summary>
     /// Withdraws the update, or replaces the reason for its withdrawal, and redacts all its revisions. A repeated
@@ -58,7 +58,7 @@ public interface IUpdateErasure : IGrainWithStringKey
 
     /// <summary>Erases or keeps similar updates. A repeated command completes an interrupted one.</summary>
     [Alias("review-similar"), ResponseTimeout("00:00:30")]
-    Task<Outcome<UpdateView>> ReviewSimilar(
+    Task<Outcome<UpdateView>> ReviewSimilarUpdates(
         Command command,
         SimilarUpdatesReview review,
         CancellationToken cancellation

@@ -19,7 +19,7 @@ public interface IUpdateMirroring : IGrainWithStringKey
     /// True if an import may add a picture. False once staff have edited or withdrawn the update, or erased anything.
     /// </summary>
     [Alias("takes-imported-pictures")]
-    Task<bool> TakesImportedPictures(CancellationToken cancellation);
+    Task<bool> CanImportPictures(CancellationToken cancellation);
 
     /// <summary>
     /// Withdraws an imported update that its website no longer shows, until it is imported again. Only its source calls
@@ -57,7 +57,7 @@ public interface IUpdateMirroring : IGrainWithStringKey
     /// <param name="knowsPictures">False if the export does not tell which pictures the post has.</param>
     /// <param name="cancellation">Stops waiting.</param>
     [Alias("compare-with-word-press-export")]
-    Task CompareWithWordPressExport(UpdateContent post, bool knowsPictures, CancellationToken cancellation);
+    Task HideIfCutInWordPressExport(UpdateContent post, bool knowsPictures, CancellationToken cancellation);
 
     /// <summary>
     /// Withdraws an update whose post an export marks as not public, unless staff wrote it here. Only the import calls

@@ -1,4 +1,4 @@
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 
 namespace NetworkBackend.Updates;
 
@@ -17,7 +17,7 @@ public interface IUpdateDrafting : IGrainWithStringKey
     /// update. A repeated command completes an interrupted one.
     /// </summary>
     [Alias("draft-from-minutes")]
-    Task<Outcome<UpdateView>> DraftFromMinutes(
+    Task<Outcome<UpdateView>> CreateDraftFromMinutes(
         Command command,
         OrganisationId owner,
         PartSource source,

@@ -13,7 +13,7 @@ public interface IUpdateRevising : IGrainWithStringKey
     /// update. Of an imported or mirrored one, the public gets only the current revision.
     /// </summary>
     [Alias("revisions")]
-    Task<Outcome<ImmutableArray<RevisionSummary>>> Revisions(
+    Task<Outcome<ImmutableArray<RevisionSummary>>> ListRevisions(
         Caller by,
         int after,
         int limit,
@@ -22,5 +22,5 @@ public interface IUpdateRevising : IGrainWithStringKey
 
     /// <summary>Returns one revision in full, or <c>update.no_revision</c>.</summary>
     [Alias("revision")]
-    Task<Outcome<UpdateRevision>> Revision(Caller by, int number, CancellationToken cancellation);
+    Task<Outcome<UpdateRevision>> GetRevision(Caller by, int number, CancellationToken cancellation);
 }

@@ -1,6 +1,6 @@
 using NetworkBackend.Activities.Access;
-using NetworkBackend.Calendars;
 using NetworkBackend.Centres;
+using NetworkBackend.Deadlines;
 
 namespace NetworkBackend.Activities.Actions;
 
@@ -77,7 +77,7 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
             return false;
         }
 
-        ShapeChange change = new(
+        ScheduleChange change = new(
             shape,
             Physical: null,
             Digital: null,
@@ -107,7 +107,7 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
 
     private bool CanCopy()
     {
-        ActivityAgain again = new(new Moment(now, Local: null), Ends: null, Owner: null);
+        ActivityCopyRequest again = new(new Moment(now, Local: null), Ends: null, Owner: null);
         return activity.PlanCopy(By, again).Refusal is null;
     }
 

@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using NetworkBackend.Shared.Exports.Markup;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Markup;
+using NetworkBackend.Formats.DocumentWriters.Passages;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 

@@ -136,7 +136,7 @@ internal sealed class ActivityAnnouncer(
             return labels;
         }
 
-        var standings = await grains.NetworkQueries.Standings(labels.Networks, activity.Owner, CancellationToken.None);
+        var standings = await grains.NetworkQueries.ListStandings(labels.Networks, activity.Owner, CancellationToken.None);
         var open = standings.Where(it =>
             PostingRule.PermissionFor(it, isCentre: true, isNews: true) == PostingPermission.Allowed
         );

@@ -42,7 +42,7 @@ internal sealed partial class ActivityGrain : IActivityAnnouncing
         return outcome.Refusal;
     }
 
-    public Task<ImmutableArray<UpdateView>> Announcements(Caller by, CancellationToken cancellation) =>
+    public Task<ImmutableArray<UpdateView>> ListAnnouncements(Caller by, CancellationToken cancellation) =>
         outbox.LoadAnnouncements(Id, Committed, by, cancellation);
 
     public async Task<ImmutableArray<NetworkId>> ListAvailableNetworks(Caller by, CancellationToken cancellation)
@@ -55,14 +55,14 @@ internal sealed partial class ActivityGrain : IActivityAnnouncing
         }
 
         var networks = GrainFactory.NetworkQueries;
-        var ofOwner = await networks.OpenToNews(activity.Owner, cancellation);
+        var ofOwner = await networks.ListOpenForNews(activity.Owner, cancellation);
         if (activity.IsOwnedByMember || by.Organisation is not { } centre || centre == activity.Owner)
         {
             return ofOwner;
         }
 
-        var others = (await networks.OpenToNews(centre, cancellation)).RemoveRange(ofOwner);
-        var standings = others.IsEmpty ? [] : await networks.Standings(others, centre, cancellation);
+        var others = (await networks.ListOpenForNews(centre, cancellation)).RemoveRange(ofOwner);
+        var standings = others.IsEmpty ? [] : await networks.ListStandings(others, centre, cancellation);
         return [.. ofOwner, .. standings.Where(it => it.Coordinates).Select(it => it.Id)];
     }
 

@@ -44,7 +44,7 @@ internal sealed class ActivityOutbox(ActivityAnnouncer announcer, IGrainFactory 
     {
         foreach (var update in ActivityAnnouncement.IdsFor(id, activity))
         {
-            var versions = await grains.VersionQueries.OfDraft(
+            var versions = await grains.VersionQueries.ListUpdateVersions(
                 Caller.System,
                 update,
                 long.MaxValue,
@@ -72,7 +72,7 @@ internal sealed class ActivityOutbox(ActivityAnnouncer announcer, IGrainFactory 
         return true;
     }
 
-    /// <inheritdoc cref="IActivityAnnouncing.Announcements"/>
+    /// <inheritdoc cref="IActivityAnnouncing.ListAnnouncements"/>
     public async Task<ImmutableArray<UpdateView>> LoadAnnouncements(
         ActivityId id,
         Activity activity,
@@ -119,6 +119,6 @@ internal sealed class ActivityOutbox(ActivityAnnouncer announcer, IGrainFactory 
         Caller editor = new(Person: null, activity.Owner, Role.Editor, Scopes: [], Key: null);
         var view = ActivityViews.Of(id, activity, reason: null, editor);
         var standing = activity.StatusForCaller(editor, [], clock.Now());
-        return grains.Evaluation(id).OpenUsual(editor, view, standing, CancellationToken.None);
+        return grains.Evaluation(id).OpenWithDefaultPlan(editor, view, standing, CancellationToken.None);
     }
 }

@@ -1,6 +1,7 @@
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Exports;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.DocumentWriters;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Activities;
 

@@ -10,7 +10,7 @@ internal sealed class RenamingGrain(IEventStore store) : Grain, IRenamingGrain
     public async Task<bool> DispatchOutbox(CancellationToken cancellation)
     {
         // The watcher finds the new name by itself, and tries again after a failure.
-        await GrainFactory.HouseWatch.CatchUp(cancellation);
+        await GrainFactory.VenueChangeRelay.RelayPendingChanges(cancellation);
         var stream = this.GetGrainId().ToString();
         var messages = await store.ReadOutbox(stream, cancellation);
         await Task.WhenAll(messages.Select(it => store.MarkDelivered(stream, it.Version, cancellation)));

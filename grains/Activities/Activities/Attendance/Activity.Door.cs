@@ -1,9 +1,10 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Activities.Seating;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Keys;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Activities;
 
@@ -15,7 +16,7 @@ namespace NetworkBackend.Activities;
 /// <param name="Generation">
 /// The generation of the person's credentials, with which the link ends. Null counts as 0.
 /// </param>
-internal sealed record DoorLinkKey(
+internal sealed record CheckInLinkKey(
     string Id,
     PersonId? Person,
     OrganisationId? Organisation,
@@ -88,8 +89,8 @@ internal sealed partial record Activity
             return refusal;
         }
 
-        DoorLinkKey link = new(id, by.Person, by.Organisation, by.Person is null ? by.Key : null, by.Generation);
-        return new DoorLinkMade(link with { Demotions = demotions });
+        CheckInLinkKey link = new(id, by.Person, by.Organisation, by.Person is null ? by.Key : null, by.Generation);
+        return new CheckInLinkCreated(link with { Demotions = demotions });
     }
 
     public Decision<ActivityEvent> WithdrawDoorLink(Caller by)
@@ -99,12 +100,12 @@ internal sealed partial record Activity
             return refusal;
         }
 
-        return DoorLinkKey is null ? Decision.AlreadySo : new DoorLinkWithdrawn();
+        return DoorLinkKey is null ? Decision.AlreadySo : new CheckInLinkRevoked();
     }
 
     /// <summary>Records an attendance with a link, or reverts it, as far as whoever made the link may.</summary>
     public Decision<ActivityEvent> SetAttendanceByDoorLink(
-        DoorLinkKey link,
+        CheckInLinkKey link,
         RegistrationId id,
         bool isHere,
         DateTimeOffset now

@@ -29,13 +29,13 @@ internal sealed partial class ActivityGrain : IActivityAttendance
         return outcome.Select(it => it.ToView(mark.Id));
     }
 
-    public Task<Outcome<DoorLink>> MakeDoorLink(Command command, CancellationToken cancellation) =>
+    public Task<Outcome<CheckInLink>> CreateCheckInLink(Command command, CancellationToken cancellation) =>
         GetOrCreateParticipants().CheckIn.CreateDoorLink(command, cancellation);
 
-    public Task<Refusal?> WithdrawDoorLink(Command command, CancellationToken cancellation) =>
+    public Task<Refusal?> RevokeCheckInLink(Command command, CancellationToken cancellation) =>
         GetOrCreateParticipants().CheckIn.WithdrawDoorLink(command, cancellation);
 
-    public Task<Refusal?> SetAttendanceByDoorLink(
+    public Task<Refusal?> SetAttendanceByCheckInLink(
         Command command,
         string code,
         RegistrationId id,
@@ -43,13 +43,13 @@ internal sealed partial class ActivityGrain : IActivityAttendance
         CancellationToken cancellation
     ) => GetOrCreateParticipants().CheckIn.SetAttendanceByDoorLink(command, code, id, isHere, cancellation);
 
-    public Task<DoorLink?> DoorLink(Caller by, CancellationToken cancellation) =>
+    public Task<CheckInLink?> GetCheckInLink(Caller by, CancellationToken cancellation) =>
         GetOrCreateParticipants().CheckIn.FindCurrentLink(by, cancellation);
 
-    public Task<Outcome<DoorView>> GetCheckInList(CheckInQuery query, CancellationToken cancellation) =>
+    public Task<Outcome<CheckInList>> GetCheckInList(CheckInQuery query, CancellationToken cancellation) =>
         GetOrCreateParticipants().CheckIn.GetCheckInViewByCode(query.Code, query.Only, cancellation);
 
-    public Task<Outcome<ActivityFile>> IssueCertificate(
+    public Task<Outcome<ActivityFile>> GetCertificate(
         Caller by,
         CertificateQuery request,
         CancellationToken cancellation

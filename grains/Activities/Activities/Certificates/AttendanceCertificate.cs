@@ -1,7 +1,7 @@
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Exports;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters;
+using NetworkBackend.Formats.DocumentWriters.Passages;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Activities.Certificates;
 

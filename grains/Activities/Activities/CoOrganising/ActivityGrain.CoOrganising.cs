@@ -32,7 +32,7 @@ internal sealed partial class ActivityGrain : IActivityCoOrganising
         );
     }
 
-    public async Task FollowClosingDown(OrganisationId centre, CancellationToken cancellation)
+    public async Task ApplyCentreClosure(OrganisationId centre, CancellationToken cancellation)
     {
         // The checks of the system's commands know no closed centres, so the owner is told as of any other leaving.
         var checks = await LoadOrganiserCommandChecks(Caller.System, [], cancellation);

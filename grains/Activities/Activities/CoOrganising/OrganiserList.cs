@@ -42,7 +42,7 @@ internal sealed record OrganiserList(
     /// The host and the partners that answer without an invitation. One that has declined stays, so that it can agree
     /// later.
     /// </summary>
-    public IEnumerable<NamedOrganisation> MentionedOrganisations(OrganisationId? house, Mentions mentions)
+    public IEnumerable<NamedOrganisation> MentionedOrganisations(OrganisationId? house, PartnerConsents mentions)
     {
         NamedOrganisation[] hosts = house is { } host ? [new(host, IsHost: true)] : [];
         var partners = Partners.Select(it => it.Id).Union(mentions.Declined);
@@ -74,7 +74,7 @@ internal sealed record OrganiserList(
             ConsentState.Owner => ActivityRefusals.OwnerInvited,
             ConsentState.Declined or ConsentState.Withdrawn => Decision.AlreadySo,
             ConsentState.Accepted when hasDoorLink => ImmutableArray.Create<ActivityEvent>(
-                new DoorLinkWithdrawn(),
+                new CheckInLinkRevoked(),
                 new OrganiserWithdrew(invited)
             ),
             ConsentState.Accepted => new OrganiserWithdrew(invited),

@@ -1,4 +1,4 @@
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Activities;
 

@@ -23,7 +23,7 @@ internal sealed partial record Activity
     }
 
     /// <summary>True if a change says how things are, with a reason that may be new.</summary>
-    private bool ChangesOnlyReason(ShapeChange change) =>
+    private bool ChangesOnlyReason(ScheduleChange change) =>
         ReasonHash is not null
         && change.To == CurrentShape
         && change is { Physical: null, Digital: null, Starts: null, Ends: null, Days.IsEmpty: true }

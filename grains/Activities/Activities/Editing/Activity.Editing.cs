@@ -33,7 +33,7 @@ internal sealed partial record Activity
         Caller by,
         long? basedOn,
         ActivityChange change,
-        ShapeChange shape,
+        ScheduleChange shape,
         string reasonHash,
         ActivityContext context,
         OrganiserCommandChecks checks,

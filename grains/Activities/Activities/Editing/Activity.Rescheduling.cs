@@ -1,4 +1,4 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 
 namespace NetworkBackend.Activities;
 
@@ -40,7 +40,7 @@ internal sealed partial record Activity
         return decision.WithFallbackRefusal(CheckReasonIsGiven(withNotices, edit.Reason));
     }
 
-    private ShapeChange ToShapeChange(ActivityEdit edit)
+    private ScheduleChange ToShapeChange(ActivityEdit edit)
     {
         var shape = (edit.Format ?? Format) switch
         {

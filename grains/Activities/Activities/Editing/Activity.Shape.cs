@@ -1,10 +1,11 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Waiting;
+using NetworkBackend.Shared.Deadlines;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Activities;
 
@@ -23,7 +24,7 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> Reshape(
         Caller by,
         long? basedOn,
-        ShapeChange change,
+        ScheduleChange change,
         string reasonHash,
         DateTimeOffset now,
         VenueLookup? venues = null,
@@ -64,7 +65,7 @@ internal sealed partial record Activity
         Caller by,
         long? basedOn,
         ActivityChange change,
-        ShapeChange shape,
+        ScheduleChange shape,
         string reasonHash,
         ActivityContext context,
         DateTimeOffset now
@@ -137,10 +138,10 @@ internal sealed partial record Activity
         }
     }
 
-    private ShapeChange ResolveKeptFormat(ShapeChange change) =>
+    private ScheduleChange ResolveKeptFormat(ScheduleChange change) =>
         change.KeepsFormat ? change with { To = CurrentShape } : change;
 
-    private Refusal? CheckShapeInput(ShapeChange change)
+    private Refusal? CheckShapeInput(ScheduleChange change)
     {
         // A website that only corrects a time must not bring back an activity that staff have called off.
         if (change.KeepsFormat && HaltState != ActivityHaltState.None)
@@ -184,7 +185,7 @@ internal sealed partial record Activity
 
     /// <summary>A new programme has to fit the new times, and the old one need not.</summary>
     private Outcome<ActivityFacts> ScheduleAfterChange(
-        ShapeChange shape,
+        ScheduleChange shape,
         ImmutableArray<ProgrammeSession>? programme,
         bool needsComingDay,
         DateTimeOffset now
@@ -225,7 +226,7 @@ internal sealed partial record Activity
 
     private Decision<ActivityEvent> ReshapeWithReason(
         Caller by,
-        ShapeChange change,
+        ScheduleChange change,
         string reasonHash,
         bool hasOtherPlace,
         DateTimeOffset now
@@ -242,7 +243,7 @@ internal sealed partial record Activity
 
     private Decision<ActivityEvent> DecideReshapeEvents(
         Caller by,
-        ShapeChange change,
+        ScheduleChange change,
         Outcome<ActivityFacts> schedule,
         string reasonHash,
         bool hasOtherPlace,
@@ -581,7 +582,7 @@ internal sealed partial record Activity
     }
 
     private (PlannedSeats? Seats, Refusal? Refusal) SeatPlanAfterChange(
-        ShapeChange change,
+        ScheduleChange change,
         ActivityFormat format,
         bool halts,
         DateTimeOffset? sharesEnd

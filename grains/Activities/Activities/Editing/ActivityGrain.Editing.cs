@@ -1,5 +1,6 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Offerings;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;
@@ -57,7 +58,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
         Command command,
         long? basedOn,
         ActivityChange change,
-        ShapeChange shape,
+        ScheduleChange shape,
         CancellationToken cancellation
     )
     {
@@ -97,10 +98,10 @@ internal sealed partial class ActivityGrain : IActivityEditing
         }
     }
 
-    public async Task<Outcome<ShapeOutcome>> ChangeFormatScheduleOrCancel(
+    public async Task<Outcome<ScheduleChangeResult>> ChangeFormatScheduleOrCancel(
         Command command,
         long? basedOn,
-        ShapeChange change,
+        ScheduleChange change,
         bool isDryRun,
         CancellationToken cancellation
     )
@@ -172,17 +173,17 @@ internal sealed partial class ActivityGrain : IActivityEditing
         );
     }
 
-    public async Task OnVenueOrOfferingChanged(Command command, WatchedChange change, CancellationToken cancellation)
+    public async Task ApplyVenueOrOfferingChange(Command command, WatchedChange change, CancellationToken cancellation)
     {
         var (decide, texts) = await PrepareVenueOrOfferingChange(change, cancellation);
         var outcome = await Record(command, decide, AppendExtras.SkipIfNoEvents with { Texts = texts }, cancellation);
         await DispatchOutboxWithBriefWait(outcome, cancellation);
     }
 
-    public async Task<Outcome<ShapeOutcome>> PreviewEffectOnParticipants(
+    public async Task<Outcome<ScheduleChangeResult>> PreviewEffectOnParticipants(
         Caller by,
         ActivityChange change,
-        ShapeChange? shape,
+        ScheduleChange? shape,
         CancellationToken cancellation
     )
     {
@@ -331,10 +332,10 @@ internal sealed partial class ActivityGrain : IActivityEditing
         var speakers = programme.SelectMany(it => it.Speakers).Select(it => it.Organisation).OfType<OrganisationId>();
         OrganisationId[] namedIds = [.. partners.Union(speakers)];
         return new(
-            centres.Count == 0 ? [] : await GrainFactory.CentreQueries.Missing([.. centres.Distinct()], cancellation),
-            namedIds.Length == 0 ? [] : await GrainFactory.MemberQueries.Missing([.. namedIds], cancellation),
+            centres.Count == 0 ? [] : await GrainFactory.CentreQueries.ListUnknownIds([.. centres.Distinct()], cancellation),
+            namedIds.Length == 0 ? [] : await GrainFactory.MemberQueries.ListUnknownIds([.. namedIds], cancellation),
             profile?.Network is not { } network
-                || (await GrainFactory.NetworkQueries.Missing([network], cancellation)).IsEmpty
+                || (await GrainFactory.NetworkQueries.ListUnknownIds([network], cancellation)).IsEmpty
         );
     }
 
@@ -351,7 +352,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
     {
         if (PictureOrNull(picture) is { } pictureId && pictureId != Committed.Facts?.Profile.Picture)
         {
-            var owner = await GrainFactory.Picture(pictureId).FindOwner(cancellation);
+            var owner = await GrainFactory.Picture(pictureId).GetOwner(cancellation);
             if (owner is null || !by.MayEditFor(owner.Value))
             {
                 return new(IsPictureMissing: true);
@@ -367,7 +368,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
         return new();
     }
 
-    private ShapeOutcome ShapeOutcomeOf(Activity before, Activity after, string reason, Caller by, bool isDryRun)
+    private ScheduleChangeResult ShapeOutcomeOf(Activity before, Activity after, string reason, Caller by, bool isDryRun)
     {
         var concerned = before
             .Seats.All.Values.Where(it => it.IsSeatedOrWaiting)
@@ -387,7 +388,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
             (before.State, before.Mode) != (after.State, after.Mode)
             || (after.ChooseUntil is not null && after.ChooseUntil != before.ChooseUntil);
 
-        static ShapeConsequence ConsequenceOf(Registration before, Registration after) =>
+        static ScheduleChangeConsequence ConsequenceOf(Registration before, Registration after) =>
             new(after.Id, before.State, before.Mode, after.State, after.Mode, after.ChooseUntil is not null);
     }
 

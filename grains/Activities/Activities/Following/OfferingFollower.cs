@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Activities;
@@ -188,7 +188,7 @@ internal sealed class OfferingFollower(
         return new(day.Day.Day, ToMoment(times.Starts)) { Ends = keepsLength ? null : ToMoment(times.Ends) };
     }
 
-    private ShapeChange ChangeWithReason(Unanswered unanswered) =>
+    private ScheduleChange ChangeWithReason(Unanswered unanswered) =>
         new(To: default, Physical: null, Digital: null, Starts: null, Ends: null, unanswered, reason.Body);
 
     /// <summary>The coming dates for which the activity has no day afterwards, but for those that have moved.</summary>

@@ -1,5 +1,6 @@
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Agendas;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Texts;
 
@@ -51,7 +52,7 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         CancellationToken cancellation
     ) => GetOrCreateParticipants().FollowUps.MarkAsDone(command, followUp, changesSeen, cancellation);
 
-    public async Task<CallLog> ReadCallLog(Caller by, CancellationToken cancellation)
+    public async Task<CallLog> GetCallLog(Caller by, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
         if (!new ParticipantAccess(Committed, by).CanReadParticipants)
@@ -71,7 +72,7 @@ internal sealed partial class ActivityGrain : IActivityNotifying
 
     public async Task<Refusal?> UndoCall(Command command, CallReversal reversal, CancellationToken cancellation)
     {
-        var log = await ReadCallLog(command.By, cancellation);
+        var log = await GetCallLog(command.By, cancellation);
         var call = log.Calls.FirstOrDefault(it => it.Id == reversal.Id);
         return await GetOrCreateParticipants().FollowUps.Undo(command, reversal.Id, call, cancellation);
     }
@@ -99,7 +100,7 @@ internal sealed partial class ActivityGrain : IActivityNotifying
     {
         var stored = await GetOrCreateParticipants().FollowUps.ListStored(by, hasMail, cancellation);
         var log = stored.Any(it => it.Kind == FollowUpKind.Change)
-            ? await ReadCallLog(by, cancellation)
+            ? await GetCallLog(by, cancellation)
             : CallLog.Empty;
         return Committed.FilterOpenFollowUps(stored, log, Clock.Now());
     }
@@ -188,7 +189,7 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         (await agenda.CurrentDirectory(cancellation)).Venues;
 
     /// <summary>If this call is lost, the mailer's next round sends it.</summary>
-    private void WakeMailer() => GrainFactory.Mailer.LookNow(CancellationToken.None).Ignore();
+    private void WakeMailer() => GrainFactory.Mailer.SendQueuedMail(CancellationToken.None).Ignore();
 
     /// <summary>Everybody with a seat, except those who were erased.</summary>
     private async Task<ImmutableArray<AffectedParticipant>> LoadMessageRecipients(CancellationToken cancellation)

@@ -14,7 +14,7 @@ internal sealed class ActivityCheckIn(
 {
     private const int PageSize = 1000;
 
-    public async Task<Outcome<DoorLink>> CreateDoorLink(Command command, CancellationToken cancellation)
+    public async Task<Outcome<CheckInLink>> CreateDoorLink(Command command, CancellationToken cancellation)
     {
         var id = RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 16);
         var by = command.By;
@@ -40,7 +40,7 @@ internal sealed class ActivityCheckIn(
         return outcome.Refusal;
     }
 
-    public async Task<DoorLink?> FindCurrentLink(Caller by, CancellationToken cancellation)
+    public async Task<CheckInLink?> FindCurrentLink(Caller by, CancellationToken cancellation)
     {
         if (
             activity.ParticipantAccessFor(by) is not { IsOrganiser: true, SeeNamesRefusal: null }
@@ -54,7 +54,7 @@ internal sealed class ActivityCheckIn(
     }
 
     /// <summary>The list at the door, or <paramref name="only"/> one of its people.</summary>
-    public async Task<Outcome<DoorView>> GetCheckInViewByCode(
+    public async Task<Outcome<CheckInList>> GetCheckInViewByCode(
         string code,
         RegistrationId? only,
         CancellationToken cancellation
@@ -68,7 +68,7 @@ internal sealed class ActivityCheckIn(
         var view = ActivityViews.Of(activity.Id, activity.State, reason: null, Caller.Public);
         if (!activity.State.IsCheckInOpen(activity.Now))
         {
-            return new DoorView(view, IsOpen: false, People: []);
+            return new CheckInList(view, IsOpen: false, People: []);
         }
 
         var mode = view.Format == ActivityFormat.Digital ? AttendanceMode.Digital : AttendanceMode.Physical;
@@ -77,7 +77,7 @@ internal sealed class ActivityCheckIn(
             from registration in registrations
             where
                 registration is { State: not RegistrationState.Cancelled, IsMuted: false } && registration.Mode == mode
-            select new DoorPerson(
+            select new CheckInParticipant(
                 registration.Id,
                 registration.Details?.Name,
                 registration.Party,
@@ -86,7 +86,7 @@ internal sealed class ActivityCheckIn(
         var expected = activity
             .State.Seats.All.Values.Where(it => it.BlocksSeatsForOthers && it.Mode == mode)
             .ToArray();
-        return new DoorView(view, IsOpen: true, [.. people])
+        return new CheckInList(view, IsOpen: true, [.. people])
         {
             Arrived = expected.Where(it => StateOf(it.Id) == RegistrationState.Attended).Sum(it => it.Party),
             Expected = expected.Sum(it => it.Party),
@@ -120,11 +120,11 @@ internal sealed class ActivityCheckIn(
         return outcome.Refusal;
     }
 
-    private DoorLink ToDoorLink(DoorLinkKey door) =>
+    private CheckInLink ToDoorLink(CheckInLinkKey door) =>
         new(pseudonyms.DoorLinkCode(activity.Id, door), activity.State.DoorLinkExpiresAt);
 
     /// <summary>The link with this code; null if it does not work.</summary>
-    private async Task<DoorLinkKey?> FindValidLinkByCode(string code, CancellationToken cancellation)
+    private async Task<CheckInLinkKey?> FindValidLinkByCode(string code, CancellationToken cancellation)
     {
         if (activity.State.DoorLinkKey is not { } door)
         {
@@ -140,7 +140,7 @@ internal sealed class ActivityCheckIn(
     /// False after the day that follows the activity, and once its maker has lost the right to make it or was signed
     /// out everywhere.
     /// </summary>
-    private async Task<bool> IsLinkValid(DoorLinkKey door, CancellationToken cancellation)
+    private async Task<bool> IsLinkValid(CheckInLinkKey door, CancellationToken cancellation)
     {
         if (
             activity.State.DoorLinkExpiresAt <= activity.Now
@@ -151,7 +151,7 @@ internal sealed class ActivityCheckIn(
         }
 
         // The link shows names, which the key that made it may no longer read.
-        if (door.Key is { } key && await grains.KeyQueries.IsOfFormerLeader(key, cancellation))
+        if (door.Key is { } key && await grains.KeyQueries.IsIssuedByFormerLeader(key, cancellation))
         {
             return false;
         }
@@ -161,13 +161,13 @@ internal sealed class ActivityCheckIn(
             return door.IsBackedBy(access);
         }
 
-        return await grains.KeyQueries.RoleNow(door.MakerAsCaller, cancellation) >= Role.Editor;
+        return await grains.KeyQueries.GetCurrentRole(door.MakerAsCaller, cancellation) >= Role.Editor;
     }
 
     /// <summary>Null for operators and programs.</summary>
     private async Task<PersonAccess?> FindStaffAccess(Caller by, CancellationToken cancellation) =>
         by is { Person: { } person, Organisation: { } organisation }
-            ? await grains.Person(person).AccessTo(organisation, cancellation)
+            ? await grains.Person(person).GetAccess(organisation, cancellation)
             : null;
 
     private async Task<List<RegistrationView>> LoadRegistrations(

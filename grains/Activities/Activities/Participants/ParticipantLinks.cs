@@ -87,7 +87,7 @@ internal sealed class ParticipantLinks(
         return replaced.Select(it => it.ToView(id) with { PrivateCode = code });
     }
 
-    /// <inheritdoc cref="IActivityPrivateLinks.FindPrivateLinkCreatedByCommand"/>
+    /// <inheritdoc cref="IActivityPrivateLinks.GetPrivateLinkCreatedByCommand"/>
     public async Task<string?> FindLinkCodeCreatedByCommand(Command command, CancellationToken cancellation)
     {
         if (

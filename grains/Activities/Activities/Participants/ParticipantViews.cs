@@ -37,7 +37,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         return WithRepeatedSignUps(view, await LoadRepeatedSignUps(by, [id], cancellation));
     }
 
-    /// <inheritdoc cref="IActivityRegistrations.Registrations"/>
+    /// <inheritdoc cref="IActivityRegistrations.ListRegistrations"/>
     public async Task<Outcome<ImmutableArray<RegistrationView>>> List(
         Caller by,
         RegistrationState? state,
@@ -82,7 +82,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         }
     }
 
-    /// <inheritdoc cref="IActivityRegistrations.VisibleRegistrations"/>
+    /// <inheritdoc cref="IActivityRegistrations.ListVisibleRegistrations"/>
     public async Task<Outcome<ImmutableArray<RegistrationView>>> ListAllOrSentByCaller(
         Caller by,
         RegistrationState? state,

@@ -1,5 +1,5 @@
-using NetworkBackend.Attention;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Notifications;
 
 namespace NetworkBackend.Activities.Participants;
 

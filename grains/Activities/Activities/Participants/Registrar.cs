@@ -41,7 +41,7 @@ internal sealed class Registrar(
 {
     private readonly Dictionary<PersonId, Task> _inProgress = [];
 
-    /// <inheritdoc cref="IActivityRegistrations.Register"/>
+    /// <inheritdoc cref="IActivityRegistrations.RegisterParticipant"/>
     public async Task<Outcome<RegistrationView>> Register(
         Command command,
         NewRegistration registration,
@@ -62,7 +62,7 @@ internal sealed class Registrar(
             return refusal;
         }
 
-        if (isForOther && !await grains.Person(person).IsKnown(cancellation))
+        if (isForOther && !await grains.Person(person).IsRegistered(cancellation))
         {
             return activity.State.CheckVisible(by) ?? ActivityRefusals.NoSuchPerson;
         }
@@ -331,7 +331,7 @@ internal sealed class Registrar(
         var outcome = await activity.RecordDecision(recorded, it => decide(it, isOwn), extras, cancellation);
 
         // If this call is lost, the mailer's next round sends the e-mail.
-        grains.Mailer.LookNow(CancellationToken.None).Ignore();
+        grains.Mailer.SendQueuedMail(CancellationToken.None).Ignore();
         return outcome.Select(it => registrant is null ? it.ToView(id).AsErased() : it.ToView(id));
     }
 }

@@ -1,5 +1,5 @@
-using NetworkBackend.Calendars;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Shared.Consents;
 
 namespace NetworkBackend.Activities;
@@ -14,7 +14,7 @@ internal sealed partial record Activity
     /// offering.
     /// </summary>
     /// <param name="again">When and where.</param>
-    public (NewActivity? Plan, Refusal? Refusal) PlanCopy(Caller by, ActivityAgain again)
+    public (NewActivity? Plan, Refusal? Refusal) PlanCopy(Caller by, ActivityCopyRequest again)
     {
         if (CheckIsOrganiser(by) is { } refusal)
         {

@@ -1,7 +1,7 @@
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Activities;
 
@@ -160,7 +160,7 @@ internal sealed partial record Activity
 
     private ImmutableArray<ActivityDay> MeetingDaysOrPeriod() => ToPlacedActivity(VenueLookup.None).MeetingDays;
 
-    private ShapeChange ShapeChangeTo(ActivityShape shape, string reason) =>
+    private ScheduleChange ShapeChangeTo(ActivityShape shape, string reason) =>
         new(shape, Physical: null, Digital: null, Starts: null, Ends: null, UnansweredChoiceRule, reason);
 
     /// <summary>A course has one head count, which stands for each day on which somebody counted.</summary>
@@ -189,7 +189,7 @@ internal sealed partial record Activity
     private Decision<ActivityEvent> AddDaysAgain(
         Caller by,
         ImmutableArray<RestorableDay> dropped,
-        ShapeChange change,
+        ScheduleChange change,
         string reasonHash,
         DateTimeOffset now
     )

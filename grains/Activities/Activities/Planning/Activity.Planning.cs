@@ -1,8 +1,8 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Updates;
 

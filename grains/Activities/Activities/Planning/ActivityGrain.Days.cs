@@ -1,3 +1,4 @@
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;

@@ -50,7 +50,7 @@ internal sealed partial class ActivityGrain : IActivityPlanning
         CancellationToken cancellation
     ) => RecordOrganiserCommand(command, it => it.OpenRegistration(command.By, basedOn, Clock.Now()), cancellation);
 
-    public async Task<Outcome<NewActivity>> PlanCopy(Caller by, ActivityAgain again, CancellationToken cancellation)
+    public async Task<Outcome<NewActivity>> PreviewCopy(Caller by, ActivityCopyRequest again, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
         var (plan, refusal) = Committed.PlanCopy(by, again);
@@ -96,7 +96,7 @@ internal sealed partial class ActivityGrain : IActivityPlanning
         var owner = activity.Owner;
         var context = await LoadContext(profile, [.. activity.Organisers, owner], activity.Programme, cancellation);
         var members = await GrainFactory.MembersAmong([owner, .. activity.InviteMembers], cancellation);
-        var openNetworks = await GrainFactory.NetworkQueries.OpenToNews(owner, cancellation);
+        var openNetworks = await GrainFactory.NetworkQueries.ListOpenForNews(owner, cancellation);
         context = context with
         {
             OrganisersThatAreNotCentres = context.OrganisersThatAreNotCentres.RemoveAll(it =>

@@ -1,6 +1,7 @@
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Ids;
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;

@@ -1,5 +1,6 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Activities;
 

@@ -1,7 +1,8 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Activities;
 
@@ -183,7 +184,7 @@ internal sealed record Schedule(
     }
 
     /// <summary>The times and the programme after a change.</summary>
-    public Outcome<ActivityFacts> FactsAfterRescheduling(ShapeChange change, bool needsComingDay, DateTimeOffset now)
+    public Outcome<ActivityFacts> FactsAfterRescheduling(ScheduleChange change, bool needsComingDay, DateTimeOffset now)
     {
         var keepsDays = change is { Days.IsEmpty: true, AddedDay: null };
         var isSame = keepsDays && change is { Starts: null, Ends: null };
@@ -226,7 +227,7 @@ internal sealed record Schedule(
     /// </summary>
     public Outcome<ActivityFacts> FactsWithNewProgramme(
         ImmutableArray<ProgrammeSession> programme,
-        ShapeChange change,
+        ScheduleChange change,
         bool needsComingDay,
         DateTimeOffset now
     )
@@ -291,7 +292,7 @@ internal sealed record Schedule(
     /// <summary>
     /// True if a change gives all that is to come another start, so that people are asked if they can.
     /// </summary>
-    public bool IsWhollyMovedBy(ShapeChange change, DateTimeOffset now)
+    public bool IsWhollyMovedBy(ScheduleChange change, DateTimeOffset now)
     {
         var retimed = change.Days.RemoveAll(it => it.Starts is null || it.Ends is null);
         return change.Starts is not null || (!retimed.IsEmpty && MeetingDays.Where(it => it.Starts > now).All(Moves));
@@ -407,7 +408,7 @@ internal sealed record Schedule(
 
     /// <summary>Changes the days as if each were one session, because no session has to fit any longer.</summary>
     private Outcome<ActivityFacts> RescheduleIgnoringSessions(
-        ShapeChange change,
+        ScheduleChange change,
         bool needsComingDay,
         DateTimeOffset now
     )

@@ -1,4 +1,5 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
@@ -36,7 +37,7 @@ internal sealed partial class ActivityGrain : IActivityReconciling
             : await ChangeAsWanted(command, reconciliation, wanted, cancellation);
     }
 
-    public async Task<Outcome<ProgrammeComparison>> CompareWithWanted(
+    public async Task<Outcome<ProgrammeComparison>> PreviewReconciliation(
         Caller by,
         Reconciliation reconciliation,
         WantedActivity wanted,

@@ -1,6 +1,6 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Activities;
 

@@ -3,7 +3,7 @@ namespace NetworkBackend.Activities;
 /// <summary>The links with which participants open their own registrations.</summary>
 internal sealed partial class ActivityGrain : IActivityPrivateLinks
 {
-    public Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation) =>
+    public Task<Outcome<string>> RevealPrivateLink(Command command, RegistrationId id, CancellationToken cancellation) =>
         GetOrCreateParticipants().Links.RevealSeatLinkCode(command, id, cancellation);
 
     public Task<Outcome<RegistrationView>> ReplacePrivateLink(
@@ -18,10 +18,10 @@ internal sealed partial class ActivityGrain : IActivityPrivateLinks
         WakeMailer();
     }
 
-    public Task<string?> FindPrivateLinkCreatedByCommand(Command command, CancellationToken cancellation) =>
+    public Task<string?> GetPrivateLinkCreatedByCommand(Command command, CancellationToken cancellation) =>
         GetOrCreateParticipants().Links.FindLinkCodeCreatedByCommand(command, cancellation);
 
-    public async Task<string?> FindCalendarCode(Caller by, CancellationToken cancellation)
+    public async Task<string?> GetCalendarCode(Caller by, CancellationToken cancellation)
     {
         // The state is read first, so that a link that is replaced meanwhile does not get the next code.
         var seats = (await LoadCurrent(cancellation))?.State.Seats;
@@ -30,7 +30,7 @@ internal sealed partial class ActivityGrain : IActivityPrivateLinks
         return registration is null ? null : registrants.LinkCodes.CalendarCode(registration);
     }
 
-    public async Task<CalendarSeat> ReadCalendarSeat(string code, CancellationToken cancellation)
+    public async Task<CalendarSeat> GetCalendarSeat(string code, CancellationToken cancellation)
     {
         var seats = (await LoadCurrent(cancellation))?.State.Seats;
         var registration = seats?.All.Values.FirstOrDefault(it => registrants.LinkCodes.CalendarCode(it) == code);

@@ -7,7 +7,7 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
 {
     private ParticipantComponents? _participants;
 
-    public Task<Outcome<RegistrationView>> Register(
+    public Task<Outcome<RegistrationView>> RegisterParticipant(
         Command command,
         NewRegistration registration,
         CancellationToken cancellation
@@ -89,10 +89,10 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
         CancellationToken cancellation
     ) => GetOrCreateParticipants().Corrections.EraseDetails(command, id, cancellation);
 
-    public Task<Outcome<RegistrationView>> Registration(Caller by, RegistrationId id, CancellationToken cancellation) =>
+    public Task<Outcome<RegistrationView>> GetRegistration(Caller by, RegistrationId id, CancellationToken cancellation) =>
         MarkUnreachedOffers(GetOrCreateParticipants().Views.Get(by, id, cancellation), cancellation);
 
-    public Task<Outcome<ImmutableArray<RegistrationView>>> Registrations(
+    public Task<Outcome<ImmutableArray<RegistrationView>>> ListRegistrations(
         Caller by,
         RegistrationState? state,
         RegistrationId? after,
@@ -100,7 +100,7 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
         CancellationToken cancellation
     ) => MarkUnreachedOffers(GetOrCreateParticipants().Views.List(by, state, after, limit, cancellation), cancellation);
 
-    public Task<Outcome<ImmutableArray<RegistrationView>>> VisibleRegistrations(
+    public Task<Outcome<ImmutableArray<RegistrationView>>> ListVisibleRegistrations(
         Caller by,
         RegistrationState? state,
         RegistrationId? after,
@@ -112,7 +112,7 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
             cancellation
         );
 
-    public Task<Outcome<ImmutableArray<RegistrationView>>> OwnRegistrations(
+    public Task<Outcome<ImmutableArray<RegistrationView>>> ListOwnRegistrations(
         Caller by,
         CancellationToken cancellation
     ) => MarkUnreachedOffers(GetOrCreateParticipants().Views.ListOwn(by, cancellation), cancellation);
@@ -123,7 +123,7 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
         CancellationToken cancellation
     ) => GetOrCreateParticipants().Actions.Read(by, query, cancellation);
 
-    public Task<Outcome<ImmutableArray<SeatEntry>>> WaitlistJournal(
+    public Task<Outcome<ImmutableArray<SeatEntry>>> ListSeatAssignments(
         Caller by,
         SeatCursor? after,
         int limit,

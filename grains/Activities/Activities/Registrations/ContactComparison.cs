@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.FeedParsing.Recognising;
 using NetworkBackend.Places;
-using NetworkBackend.Sources.Recognising;
 
 namespace NetworkBackend.Activities;
 

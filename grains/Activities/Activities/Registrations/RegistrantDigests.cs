@@ -1,5 +1,5 @@
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Sources.Recognising;
+using NetworkBackend.Formats.FeedParsing.Recognising;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Activities;
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Activities;
 
@@ -55,5 +55,5 @@ internal static class RegistrantErasureStatements
 
     /// <summary>Restores the activity's own deadline after the seats of erased people are released.</summary>
     public static ImmutableArray<Statement> ResetDeadline(string activityStream, DateTimeOffset? nextDue) =>
-        Deadlines.RowsForChange(activityStream, ErasedPersonDeadline, nextDue);
+        DeadlineRows.RowsForChange(activityStream, ErasedPersonDeadline, nextDue);
 }

@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Sources.Recognising;
+using NetworkBackend.Formats.FeedParsing.Recognising;
 
 namespace NetworkBackend.Activities;
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 
 namespace NetworkBackend.Activities;
 
@@ -12,7 +12,7 @@ internal sealed partial record Activity
     public static Decision<ActivityEvent> HoldReport(Decision<ActivityEvent> decision, bool hasFindings)
     {
         var publishes = decision.Events.Any(it => it is ActivityReported);
-        return publishes && hasFindings ? ProceedingsRefusals.FindingsOpen : decision;
+        return publishes && hasFindings ? MinutesRefusals.FindingsOpen : decision;
     }
 
     /// <summary>An operator publishes for the owner.</summary>

@@ -1,4 +1,4 @@
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 
 namespace NetworkBackend.Activities;
 
@@ -43,7 +43,7 @@ internal sealed partial class ActivityGrain : IActivityReporting
         Decision<ActivityEvent> Decide(Activity activity) => activity.SaveReport(command.By, report, Clock.Now());
     }
 
-    public Task<Outcome<ImmutableArray<OriginCount>>> CountParticipantsByOrganisation(
+    public Task<Outcome<ImmutableArray<OriginCount>>> ListParticipantCountsByOrganisation(
         Caller by,
         CancellationToken cancellation
     ) => GetOrCreateParticipants().Views.CountByOrigin(by, cancellation);
@@ -62,13 +62,13 @@ internal sealed partial class ActivityGrain : IActivityReporting
         var confirmed = ReportFindings.ValidConfirmations(by, confirmedFindings);
         var hasFindings =
             Committed.NeedsReportCheckFor(by)
-            && await GrainFactory.Proceedings(Id).HasUnconfirmedFindings(publisher, confirmed, cancellation);
+            && await GrainFactory.Minutes(Id).HasUnconfirmedFindings(publisher, confirmed, cancellation);
         var outcome = await RecordOrganiserCommand(
             command,
             it => Activity.HoldReport(decide(it), hasFindings),
             cancellation
         );
-        if (outcome.Refusal == ProceedingsRefusals.FindingsOpen)
+        if (outcome.Refusal == MinutesRefusals.FindingsOpen)
         {
             await Record(
                 command.Step("review"),

@@ -1,6 +1,6 @@
 using NetworkBackend.Centres;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Activities;
 

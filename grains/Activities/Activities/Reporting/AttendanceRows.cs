@@ -1,5 +1,5 @@
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Shared.Consents;
 
 namespace NetworkBackend.Activities;

@@ -161,7 +161,7 @@ internal sealed partial record Activity
         ScheduleDoubts.IsScheduleLost && isEntered ? new ScheduleConfirmed(now) : Decision.AlreadySo;
 
     /// <summary>The same time and place count too, because the lost change may have been taken back.</summary>
-    private static bool HasTimeAndPlace(ShapeChange change)
+    private static bool HasTimeAndPlace(ScheduleChange change)
     {
         var hasTime = change is not { Starts: null, Ends: null } || change.Days.Any(it => it.Starts is not null);
         var hasPlace =

@@ -1,5 +1,5 @@
-using NetworkBackend.Attention;
 using NetworkBackend.Journals;
+using NetworkBackend.Notifications;
 
 namespace NetworkBackend.Activities;
 
@@ -50,7 +50,7 @@ internal sealed partial class ActivityGrain
             return;
         }
 
-        var mails = await GrainFactory.Attention.Undelivered([.. offers.Select(it => it.Id)], cancellation);
+        var mails = await GrainFactory.NotificationSettings.ListUndeliveredMail([.. offers.Select(it => it.Id)], cancellation);
         var unsent = mails.Where(it => it.Trouble == MailTrouble.Delayed).Select(it => it.Registration).ToArray();
         var waiting = await GetOrCreateParticipants()
             .Offers.FindWaitingForCall(offers.Select(it => it.Id), cancellation);

@@ -1,4 +1,6 @@
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Offerings;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Removals;

@@ -60,7 +60,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             .. RemovalsForCancelledDays(before.Facts, after.Facts),
             .. Removal.ForFlagChange(Moved, wasInForce: false, HasChangedTimeOrPlace(transition)),
             .. Removal.ForListChange(ClosingApplies, OverruledClosingDayKeys(before), OverruledClosingDayKeys(after)),
-            .. Mentions.RemovalsBetween(before.Mentions, after.Mentions),
+            .. PartnerConsents.RemovalsBetween(before.Mentions, after.Mentions),
             .. cancellations,
         ];
     }
@@ -77,7 +77,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 ActivityShape.Postponed,
                 context.Now
             ),
-            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
+            PartnerConsents.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
                 new MentionAnswered(new OrganisationId(removal.AffectedIdsOrDates), Agrees: false, context.Now),
             Moved => state.MarkScheduleLost(context.Now),
             ClosingApplies => state.OverruleClosing(
@@ -111,7 +111,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 new NetworkRemoval(new NetworkId(removal.AffectedIdsOrDates), RemovalContext.PlaceholderReason.Body),
                 context.Now
             ),
-            DoorLinkEnded when state.DoorLinkKey?.Id == removal.AffectedIdsOrDates => new DoorLinkWithdrawn(),
+            DoorLinkEnded when state.DoorLinkKey?.Id == removal.AffectedIdsOrDates => new CheckInLinkRevoked(),
             RegistrationCancelled => state.RepeatCancellation(
                 new RegistrationId(removal.SubjectParts[0]),
                 Enum.Parse<SeatCause>(removal.SubjectParts[1], true),
@@ -224,7 +224,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     )
     {
         var reason = RemovalContext.PlaceholderReason;
-        ShapeChange change = new(
+        ScheduleChange change = new(
             to,
             Reason: reason.Body,
             Starts: null,

@@ -3,7 +3,7 @@ namespace NetworkBackend.Activities;
 /// <summary>Reports the changes of registrations to the organisers' webhooks.</summary>
 internal sealed partial class ActivityGrain : IActivityWebhooks
 {
-    public Task ReportRegistrationChanges(CancellationToken cancellation) =>
+    public Task QueueRegistrationWebhooks(CancellationToken cancellation) =>
         registrationWebhooks.CreateDeliveries(Id, Journal, cancellation);
 
     /// <summary>Every decision passes here, so none can change a seat unreported, or a place unmarked.</summary>

@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Agendas;
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Agendas;
 
@@ -16,7 +16,7 @@ internal static class ClosingProgramme
     )
     {
         ProgrammeQuery query = new(organisation, scope.From, scope.Until, scope.Planned, scope.Overlap);
-        return grains.ProgrammeQueries.Read(by, query, cancellation);
+        return grains.ProgrammeQueries.ListEntries(by, query, cancellation);
     }
 
     /// <summary>Sign-ups, head counts and the passing of time call for no other choices.</summary>

@@ -34,7 +34,7 @@ internal sealed class ClosingRun(IGrainFactory grains, OrganisationId organisati
             await Send([ClosingStep.SaveHours(organisation, hours, overlap)]);
         }
 
-        await grains.HouseWatch.CatchUp(CancellationToken.None);
+        await grains.VenueChangeRelay.RelayPendingChanges(CancellationToken.None);
     }
 
     /// <summary>
@@ -51,7 +51,7 @@ internal sealed class ClosingRun(IGrainFactory grains, OrganisationId organisati
         ReopeningPlan plan = new(reopening, await Read(reopening.Scope), clock.Now());
         await Send(plan.GroupRestorations);
         await Send(plan.Exemptions);
-        await grains.HouseWatch.CatchUp(CancellationToken.None);
+        await grains.VenueChangeRelay.RelayPendingChanges(CancellationToken.None);
         await Send(plan.ActivityRestorations);
         if (reopening.House is not null)
         {

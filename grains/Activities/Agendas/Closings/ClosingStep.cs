@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
@@ -32,7 +32,7 @@ internal sealed record ClosingStep(string Name, Func<IGrainFactory, Command, Tas
     {
         ImmutableArray<DateOnly> days = [.. entries.Select(it => it.Occurrence.Day).Distinct()];
         return new($"{(goesOn ? "exempt" : "follow")}:{id}", (grains, command) =>
-            RefusalOf(grains.Offering(id).GoOn(command, days, goesOn, CancellationToken.None))
+            RefusalOf(grains.Offering(id).ExemptFromClosing(command, days, goesOn, CancellationToken.None))
         );
     }
 
@@ -49,7 +49,7 @@ internal sealed record ClosingStep(string Name, Func<IGrainFactory, Command, Tas
 
     public static ClosingStep OpenHouse(OrganisationId centre, Reopening reopening) =>
         new("hours", (grains, command) =>
-            RefusalOf(grains.Hours(centre).Reopen(command, reopening, CancellationToken.None))
+            RefusalOf(grains.Hours(centre).ReopenDays(command, reopening, CancellationToken.None))
         );
 
     private static ClosingStep ChangeTimes(string name, OfferingId id, TimeCancellation times) =>

@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Centres;
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Formats.PlainText;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
@@ -18,13 +18,13 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
 
     private string Stream => this.GetGrainId().ToString();
 
-    public Task<Outcome<ClosingResult>> Close(Command command, DayClosing closing, CancellationToken cancellation)
+    public Task<Outcome<ClosingResult>> CloseDays(Command command, DayClosing closing, CancellationToken cancellation)
     {
         AcceptedClosing accepted = new(command, closing, Reopening: null);
         return Execute(accepted, closing.BasedOn, () => CheckClosing(command.By, closing, cancellation), cancellation);
     }
 
-    public Task<Outcome<ClosingResult>> Reopen(Command command, DayReopening reopening, CancellationToken cancellation)
+    public Task<Outcome<ClosingResult>> ReopenDays(Command command, DayReopening reopening, CancellationToken cancellation)
     {
         AcceptedClosing accepted = new(command, Closing: null, reopening);
         return Execute(
@@ -35,7 +35,7 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
         );
     }
 
-    public async Task<Outcome<ScopedProgramme>> Read(Caller by, ClosingScope scope, CancellationToken cancellation) =>
+    public async Task<Outcome<ScopedProgramme>> PreviewProgramme(Caller by, ClosingScope scope, CancellationToken cancellation) =>
         await Read(by, scope, await LoadHours(cancellation), cancellation);
 
     public async Task<bool> DispatchOutbox(CancellationToken cancellation)
@@ -91,7 +91,7 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
         var lacksHouse =
             closing.Scope.Planned is not null
             && hours is null
-            && !(await GrainFactory.CentreQueries.Missing([Id], cancellation)).IsEmpty;
+            && !(await GrainFactory.CentreQueries.ListUnknownIds([Id], cancellation)).IsEmpty;
         return lacksHouse
             ? CentreRefusals.NotFound
             : CheckReason(closing) ?? new ClosingPlan(closing, programme.Value).Check(by, hours?.Hours.Week);

@@ -1,6 +1,7 @@
 using NetworkBackend.Activities;
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.OpeningHours;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;

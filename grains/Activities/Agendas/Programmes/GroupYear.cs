@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;

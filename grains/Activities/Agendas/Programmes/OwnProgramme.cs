@@ -1,7 +1,8 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.OpeningHours;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;

@@ -1,7 +1,8 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.OpeningHours;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Weekly;
 using Orleans.Concurrency;
 
@@ -21,7 +22,7 @@ internal sealed class ProgrammeQueries(
 
     private DateOnly CurrentDay => Oslo.DayOf(clock.GetUtcNow());
 
-    public async Task<TodaysProgramme> Today(Caller by, OrganisationId organisation, CancellationToken cancellation)
+    public async Task<TodaysProgramme> GetToday(Caller by, OrganisationId organisation, CancellationToken cancellation)
     {
         var today = CurrentDay;
         Period pastWeek = new(today.AddDays(-DaysAskedForCount), today.AddDays(-1));
@@ -47,7 +48,7 @@ internal sealed class ProgrammeQueries(
         };
     }
 
-    public async Task<Outcome<ImmutableArray<ProgrammeEntry>>> Read(
+    public async Task<Outcome<ImmutableArray<ProgrammeEntry>>> ListEntries(
         Caller by,
         ProgrammeQuery query,
         CancellationToken cancellation
@@ -81,7 +82,7 @@ internal sealed class ProgrammeQueries(
         return await ToEntries(by, programme, period, cancellation);
     }
 
-    public async Task<ImmutableArray<DateOnly>> DaysLostBy(
+    public async Task<ImmutableArray<DateOnly>> PreviewLostDays(
         Caller by,
         PlannedChange planned,
         CancellationToken cancellation
@@ -112,7 +113,7 @@ internal sealed class ProgrammeQueries(
         ];
     }
 
-    public async Task<ImmutableArray<OfferingId>> VisitedGroups(OrganisationId centre, CancellationToken cancellation)
+    public async Task<ImmutableArray<OfferingId>> ListOfferingsCountedToday(OrganisationId centre, CancellationToken cancellation)
     {
         var today = CurrentDay;
         var sources = await copy.CurrentDirectory(cancellation);
@@ -131,7 +132,7 @@ internal sealed class ProgrammeQueries(
         return [.. visited];
     }
 
-    public Task<YearFigures> Figures(Caller by, YearQuery query, CancellationToken cancellation) =>
+    public Task<YearFigures> GetYearStatistics(Caller by, YearQuery query, CancellationToken cancellation) =>
         years.Read(by, query, cancellation);
 
     /// <summary>Null where the site says that people should ring before they come.</summary>
@@ -223,7 +224,7 @@ internal sealed class ProgrammeQueries(
             return false;
         }
 
-        var changes = await GrainFactory.Offering(date.Offering.Id).ComparePastDates(by, date.Day, cancellation);
+        var changes = await GrainFactory.Offering(date.Offering.Id).GetPastDateChanges(by, date.Day, cancellation);
         return changes.Added.Contains(date.Day);
     }
 

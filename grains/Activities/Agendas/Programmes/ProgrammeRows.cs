@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Agendas;
 

@@ -1,6 +1,7 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.VisitCounts;
 
 namespace NetworkBackend.Agendas;
@@ -47,7 +48,7 @@ internal sealed class YearFiguresReader(
 
             var entered = await ReadDayEntered(offering, cancellation);
             var existed = group.HasVisits || entered <= year.LastDay;
-            var changes = await grains.Offering(offering.Id).ComparePastDates(by, recent.FirstDay, cancellation);
+            var changes = await grains.Offering(offering.Id).GetPastDateChanges(by, recent.FirstDay, cancellation);
             if (existed && group.ToFigures(changes.Correct(recentDays[offering.Id]), entered, today) is { } figures)
             {
                 groups.Add(figures);

@@ -10,7 +10,7 @@ internal sealed class ExternalProgrammeGrain(ExternalItems items, TimeProvider c
 {
     private OrganisationId Owner => new(GrainAccess.IdOf(this.GetPrimaryKeyString()));
 
-    public Task<Outcome<ExternalItemResult>> SendOffering(
+    public Task<Outcome<ExternalItemResult>> SyncOffering(
         Command command,
         ExternalItemKey key,
         WantedOffering wanted,
@@ -24,7 +24,7 @@ internal sealed class ExternalProgrammeGrain(ExternalItems items, TimeProvider c
             cancellation
         );
 
-    public Task<Outcome<ExternalItemResult>> SendActivity(
+    public Task<Outcome<ExternalItemResult>> SyncActivity(
         Command command,
         ExternalItemKey key,
         WantedActivity wanted,

@@ -25,7 +25,7 @@ internal sealed partial class OfferingGrain
             : await ChangeAsWanted(command, reconciliation, reconciler, cancellation);
     }
 
-    public async Task<Outcome<ProgrammeComparison>> CompareWithWanted(
+    public async Task<Outcome<ProgrammeComparison>> PreviewReconciliation(
         Caller by,
         Reconciliation reconciliation,
         WantedOffering wanted,
@@ -142,7 +142,7 @@ internal sealed partial class OfferingGrain
 
     private async Task<Refusal?> CheckOwnerIsActiveCentre(OrganisationId owner, CancellationToken cancellation)
     {
-        var notCentres = await GrainFactory.CentreQueries.Missing([owner], cancellation);
+        var notCentres = await GrainFactory.CentreQueries.ListUnknownIds([owner], cancellation);
         var isClosed = notCentres.IsEmpty && await GrainFactory.IsClosed(owner, cancellation);
         return Offering.CheckOwnerIsActiveCentre(new OfferingOwnerContext(IsCentre: notCentres.IsEmpty, isClosed));
     }

@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.WordForms;
 using NetworkBackend.Shared.Search;
-using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.SiteSearch;
 

@@ -45,7 +45,7 @@ internal static class ActivityHits
     public static async Task<ActivityView?> ReadIfOrganiser(TextSearch search, string id)
     {
         var grain = search.Grains.Activity(new(id));
-        var standing = await grain.GetStatusForCaller(search.By, search.Cancellation);
+        var standing = await grain.GetAccess(search.By, search.Cancellation);
         return standing.Value is { NotArranging: null }
             ? (await grain.Get(search.By, search.Cancellation)).Value
             : null;

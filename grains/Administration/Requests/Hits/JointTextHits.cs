@@ -28,16 +28,16 @@ internal static class JointTextHits
     private static async Task<IEnumerable<TextHit>> FindInJointText(TextSearch search, ConsultationId id)
     {
         var grain = search.Grains.Consultation(id);
-        var parts = await grain.SearchableParts(search.By, search.Cancellation);
+        var parts = await grain.ListSearchableParts(search.By, search.Cancellation);
         var foundParts = parts.RemoveAll(it => !it.Texts.Any(search.Term.OccursIn));
         if (foundParts.IsEmpty || (await grain.Get(search.By, search.Cancellation)).Value is not { } consultation)
         {
             return [];
         }
 
-        var lead = (await grain.Response(search.By, search.Cancellation)).Value?.Lead ?? consultation.Owner;
+        var lead = (await grain.GetResponse(search.By, search.Cancellation)).Value?.Lead ?? consultation.Owner;
         var isListed = (await grain.Get(Caller.Public, search.Cancellation)).Succeeded;
-        var submission = (await grain.Submission(Caller.Public, search.Cancellation)).Value;
+        var submission = (await grain.GetSubmission(Caller.Public, search.Cancellation)).Value;
         return foundParts.SelectMany(part =>
         {
             var author = part.Part.Kind == TextPartKind.Description ? consultation.Owner : lead;

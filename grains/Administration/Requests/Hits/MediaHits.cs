@@ -19,14 +19,14 @@ internal static class MediaHits
         foreach (var id in matching.OfType<string>())
         {
             var grain = search.Grains.Picture(new PictureId(id));
-            var picture = (await grain.See(search.By, search.Cancellation)).Value;
+            var picture = (await grain.GetForCaller(search.By, search.Cancellation)).Value;
             if (picture is null || picture.Owner != search.Organisation)
             {
                 continue;
             }
 
             string[] description = [picture.Picture.Caption.Alt];
-            var audiences = await search.Grains.PictureQueries.Audiences([picture.Picture.Id], search.Cancellation);
+            var audiences = await search.Grains.PictureQueries.ListAudiences([picture.Picture.Id], search.Cancellation);
             Passages passages = new(description)
             {
                 PublicTexts = audiences is [PictureAudience.Everybody] ? description : [],

@@ -1,7 +1,7 @@
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 
 namespace NetworkBackend.Requests.Hits;
 
@@ -50,7 +50,7 @@ internal static class OrganisationHits
 
     public static async IAsyncEnumerable<TextHit> FindInNetworkProfiles(TextSearch search)
     {
-        var memberships = await search.Grains.NetworkQueries.MembershipsOf(search.Organisation, search.Cancellation);
+        var memberships = await search.Grains.NetworkQueries.ListMembershipsOfOrganisation(search.Organisation, search.Cancellation);
         foreach (var id in memberships.Select(it => it.Network))
         {
             var mayEdit = await search.Grains.MayActFor(search.By, id, search.Cancellation);

@@ -1,6 +1,6 @@
+using NetworkBackend.CrisisHelp;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
 using NetworkBackend.Pages;
 
 namespace NetworkBackend.Requests.Hits;
@@ -40,7 +40,7 @@ internal static class SiteHits
     /// <summary>The coordinators of the national network edit the shared pages, and those of every centre.</summary>
     public static async IAsyncEnumerable<TextHit> FindInPages(TextSearch search)
     {
-        var mayEditAll = await search.Grains.PageQueries.MayEditAll(search.By, search.Cancellation);
+        var mayEditAll = await search.Grains.PageQueries.CanEditAll(search.By, search.Cancellation);
         var editable = await search.QueryIds(
             $"SELECT DISTINCT page_id AS id FROM page_text WHERE {mayEditAll} OR centre = {search.Organisation.Value}"
         );

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.WordForms;
 using NetworkBackend.Html;
 using NetworkBackend.Search;
-using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.Requests.Hits;
 

@@ -169,7 +169,7 @@ internal static class UpdateHits
         List<string> passages = [.. PassagesIn(seen.Value)];
         for (var number = 1; withEarlier && number < update.Revision; number++)
         {
-            var revision = await grain.Revision(Caller.Public, number, search.Cancellation);
+            var revision = await grain.GetRevision(Caller.Public, number, search.Cancellation);
             passages.AddRange(revision.Succeeded ? PassagesIn(revision.Value.Content) : []);
         }
 
@@ -179,7 +179,7 @@ internal static class UpdateHits
     /// <summary>A copy is corrected where it comes from.</summary>
     private static async Task<TextHit> CreateHitWithoutExcerpts(TextSearch search, UpdateView update)
     {
-        var announced = await search.Grains.UpdateQueries.Announced(update.Id, search.Cancellation);
+        var announced = await search.Grains.UpdateQueries.GetAnnouncedItem(update.Id, search.Cancellation);
         var source = announced?.Activity?.Value ?? announced?.Consultation?.Value;
         var (kind, item) = update switch
         {

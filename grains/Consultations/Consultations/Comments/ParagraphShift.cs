@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.Diff.Merging;
 
 namespace NetworkBackend.Consultations;
 

@@ -1,7 +1,7 @@
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Consultations;

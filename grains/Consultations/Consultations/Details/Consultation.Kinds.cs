@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Consultations;
 

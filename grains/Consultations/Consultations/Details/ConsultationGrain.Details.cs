@@ -12,7 +12,7 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         CancellationToken cancellation
     )
     {
-        ConsultationContext context = new(await GrainFactory.CentreQueries.Missing([consultation.Owner], cancellation))
+        ConsultationContext context = new(await GrainFactory.CentreQueries.ListUnknownIds([consultation.Owner], cancellation))
         {
             ClosedCentres = await GrainFactory.ClosedAmong([consultation.Owner], command.By, cancellation),
             NamesForbiddenNetwork = await IsForbiddenNetwork(consultation.Profile.Network, command.By, cancellation),
@@ -24,7 +24,7 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         );
     }
 
-    public async Task<Outcome<ConsultationView>> Change(
+    public async Task<Outcome<ConsultationView>> Edit(
         Command command,
         long? basedOn,
         ConsultationChange change,
@@ -160,8 +160,8 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         CancellationToken cancellation
     )
     {
-        var notLeading = await GrainFactory.CentreQueries.Missing([response.Lead], cancellation);
-        var unknown = await GrainFactory.MemberQueries.Missing([.. response.Centres.Distinct()], cancellation);
+        var notLeading = await GrainFactory.CentreQueries.ListUnknownIds([response.Lead], cancellation);
+        var unknown = await GrainFactory.MemberQueries.ListUnknownIds([.. response.Centres.Distinct()], cancellation);
         return [.. notLeading.Union(unknown)];
     }
 }

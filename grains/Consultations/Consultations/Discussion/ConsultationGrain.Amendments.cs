@@ -6,7 +6,7 @@ namespace NetworkBackend.Consultations;
 /// <summary>Proposed changes to the text of a response.</summary>
 internal sealed partial class ConsultationGrain : IConsultationAmendments
 {
-    public async Task<Outcome<AmendmentShown>> ProposeAmendment(
+    public async Task<Outcome<AmendmentWithDiff>> ProposeAmendment(
         Command command,
         int section,
         ProposedAmendment amendment,
@@ -85,7 +85,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         return outcome.Select(_ => split.Value);
     }
 
-    public async Task<Outcome<AmendmentShown>> ExplainAmendment(
+    public async Task<Outcome<AmendmentWithDiff>> ExplainAmendment(
         Command command,
         AmendmentExplanation explanation,
         CancellationToken cancellation
@@ -107,7 +107,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         return await AmendmentViewOf(outcome, _ => explanation.Amendment, cancellation);
     }
 
-    public async Task<Outcome<AmendmentShown>> WithdrawAmendment(
+    public async Task<Outcome<AmendmentWithDiff>> WithdrawAmendment(
         Command command,
         AmendmentWithdrawal withdrawal,
         CancellationToken cancellation
@@ -118,7 +118,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         return await AmendmentViewOf(outcome, _ => withdrawal.Amendment, cancellation);
     }
 
-    public async Task<Outcome<AmendmentShown>> RenewAmendment(
+    public async Task<Outcome<AmendmentWithDiff>> RenewAmendment(
         Command command,
         int id,
         int basedOn,
@@ -154,7 +154,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         return await AmendmentViewOf(outcome, it => it.Response.AmendmentCount, cancellation);
     }
 
-    public async Task<Outcome<AmendmentShown>> AcceptAndMergeAmendment(
+    public async Task<Outcome<AmendmentWithDiff>> AcceptAndMergeAmendment(
         Command command,
         AmendmentAcceptance acceptance,
         CancellationToken cancellation
@@ -173,7 +173,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         return await AmendmentViewOf(outcome, _ => acceptance.Amendment, cancellation);
     }
 
-    public async Task<Outcome<AmendmentShown>> RejectAmendment(
+    public async Task<Outcome<AmendmentWithDiff>> RejectAmendment(
         Command command,
         int id,
         string reason,
@@ -205,7 +205,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         return await AmendmentViewOf(outcome, _ => id, cancellation);
     }
 
-    public async Task<Outcome<AmendmentShown>> Amendment(Caller by, int id, CancellationToken cancellation)
+    public async Task<Outcome<AmendmentWithDiff>> GetAmendment(Caller by, int id, CancellationToken cancellation)
     {
         if (CheckCanReadResponse(by) is { } refusal)
         {
@@ -216,7 +216,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         return amendment is null ? ConsultationRefusals.NoAmendment : amendment;
     }
 
-    public async Task<Outcome<ImmutableArray<AmendmentView>>> Amendments(
+    public async Task<Outcome<ImmutableArray<AmendmentView>>> ListAmendments(
         Caller by,
         AmendmentState? state,
         int after,
@@ -282,7 +282,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         );
     }
 
-    private Task<Outcome<AmendmentShown>> AmendmentViewOf(
+    private Task<Outcome<AmendmentWithDiff>> AmendmentViewOf(
         Outcome<Versioned<Consultation>> outcome,
         Func<Consultation, int> selectId,
         CancellationToken cancellation

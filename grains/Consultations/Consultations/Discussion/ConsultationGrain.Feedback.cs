@@ -81,7 +81,7 @@ internal sealed partial class ConsultationGrain : IConsultationFeedback
             ? refusal
             : await ThreadsOf(Committed).ReadDiscussion(by, Clock.Now(), cancellation);
 
-    public async Task<Outcome<ImmutableArray<CommentView>>> Comments(
+    public async Task<Outcome<ImmutableArray<CommentView>>> ListComments(
         Caller by,
         int section,
         int after,

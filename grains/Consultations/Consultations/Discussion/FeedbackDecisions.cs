@@ -1,5 +1,5 @@
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Consultations;
 

@@ -1,5 +1,7 @@
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.Diff.Merging;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Shared.Texts;
-using NetworkBackend.Shared.Texts.Merging;
 
 namespace NetworkBackend.Consultations;
 
@@ -175,7 +177,7 @@ internal sealed class ResponseDiscussion(
     /// <summary>
     /// An amendment with its differences to the text, and the conflicting edit if it is open and has one.
     /// </summary>
-    public async Task<AmendmentShown?> LoadAmendmentWithDifferences(
+    public async Task<AmendmentWithDiff?> LoadAmendmentWithDifferences(
         ConsultationId id,
         JointResponse response,
         int amendment,

@@ -26,9 +26,9 @@ internal sealed class ConsultationQueries(
         ConsultationCursor? before,
         int limit,
         CancellationToken cancellation
-    ) => Select(by, state, new Selection { Centres = centre is { } one ? [one] : [] }, before, limit, cancellation);
+    ) => ListBySelection(by, state, new Selection { Centres = centre is { } one ? [one] : [] }, before, limit, cancellation);
 
-    public Task<ImmutableArray<ConsultationView>> Select(
+    public Task<ImmutableArray<ConsultationView>> ListBySelection(
         Caller by,
         ConsultationState? state,
         Selection selection,
@@ -69,14 +69,14 @@ internal sealed class ConsultationQueries(
         );
     }
 
-    public async Task<ImmutableArray<SubmittedResponse>> Submitted(
+    public async Task<ImmutableArray<SubmittedResponse>> ListSubmittedResponses(
         Selection selection,
         ResponseCursor? before,
         int limit,
         CancellationToken cancellation
     ) => [.. await submitted.ListSelected(selection, before, cancellation).Take(limit).ToListAsync(cancellation)];
 
-    public async Task<ImmutableArray<ConsultationView>> Same(
+    public async Task<ImmutableArray<ConsultationView>> ListDuplicates(
         string? url,
         string? reference,
         CancellationToken cancellation
@@ -101,14 +101,14 @@ internal sealed class ConsultationQueries(
         ];
     }
 
-    public async Task<ImmutableArray<CurrentConsultation>> Current(
+    public async Task<ImmutableArray<CurrentConsultation>> ListCurrent(
         Selection selection,
         ConsultationCursor? after,
         int limit,
         CancellationToken cancellation
     ) => [.. (await open.ListSelected(selection, after, cancellation)).Take(limit)];
 
-    public Task<ImmutableArray<ConsultationId>> Unsubmitted(OrganisationId centre, CancellationToken cancellation) =>
+    public Task<ImmutableArray<ConsultationId>> ListUnsubmitted(OrganisationId centre, CancellationToken cancellation) =>
         readModel.Query(
             $"""
             SELECT c.id AS id FROM consultation_party p JOIN consultation_row c ON c.id = p.consultation
@@ -118,7 +118,7 @@ internal sealed class ConsultationQueries(
             cancellation
         );
 
-    public async Task<Outcome<ConsultationId>> OfFile(FileHash hash, CancellationToken cancellation)
+    public async Task<Outcome<ConsultationId>> GetIdBySubmittedFile(FileHash hash, CancellationToken cancellation)
     {
         var consultations = await readModel.Query(
             $"SELECT consultation FROM response_submission WHERE hash = {hash.Value} ORDER BY consultation LIMIT 1",

@@ -1,5 +1,5 @@
 using NetworkBackend.Centres;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Consultations;
 
@@ -37,7 +37,7 @@ internal sealed partial class ConsultationGrain : IConsultationParties
         CancellationToken cancellation
     )
     {
-        var missing = await GrainFactory.CentreQueries.Missing([lead], cancellation);
+        var missing = await GrainFactory.CentreQueries.ListUnknownIds([lead], cancellation);
         var closed = await GrainFactory.ClosedAmong([lead], command.By, cancellation);
         return await RecordAndViewResponse(
             command,
@@ -100,11 +100,11 @@ internal sealed partial class ConsultationGrain : IConsultationParties
 
         var isOfCentre =
             by.Organisation is { } ownOrganisation
-            && (await GrainFactory.CentreQueries.Missing([ownOrganisation], cancellation)).IsEmpty;
+            && (await GrainFactory.CentreQueries.ListUnknownIds([ownOrganisation], cancellation)).IsEmpty;
         return Committed.Response.LeadShownTo(by, isOfCentre);
     }
 
-    public async Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation)
+    public async Task<ImmutableArray<OrganisationId>> ListRemovableParties(Caller by, CancellationToken cancellation)
     {
         var response = Committed.Response;
         var refusal = CheckCanReadResponse(by) ?? response.CheckCanChangeParties(by);
@@ -152,7 +152,7 @@ internal sealed partial class ConsultationGrain : IConsultationParties
             steps =
             [
                 .. steps.Select(it =>
-                    isProgramsDraft && it.Type == WaitingTypes.Findings ? it : since.WithCauseOfStep(it)
+                    isProgramsDraft && it.Type == TaskTypes.Findings ? it : since.WithCauseOfStep(it)
                 ),
             ];
         }
@@ -181,7 +181,7 @@ internal sealed partial class ConsultationGrain : IConsultationParties
             return refusal;
         }
 
-        var missing = await GrainFactory.MemberQueries.Missing(parties, cancellation);
+        var missing = await GrainFactory.MemberQueries.ListUnknownIds(parties, cancellation);
         var closed = await GrainFactory.ClosedAmong(parties, command.By, cancellation);
         var lead = Committed.Response.Lead;
         var leadCentre = await GrainFactory.Centre(lead).Get(cancellation);

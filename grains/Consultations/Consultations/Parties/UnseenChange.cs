@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Consultations;
 
@@ -27,24 +27,24 @@ internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change
     public bool OutlastsSubmission(OrganisationId lead) =>
         TaskType() switch
         {
-            WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled => true,
-            WaitingTypes.Decided or WaitingTypes.ResponseAnswered => true,
+            TaskTypes.HearingMoved or TaskTypes.HearingCancelled => true,
+            TaskTypes.Decided or TaskTypes.ResponseAnswered => true,
             _ => CountsAsNo && Recipient == lead,
         };
 
-    public bool IsVerdictNotice() => TaskType() == WaitingTypes.ResponseAnswered;
+    public bool IsVerdictNotice() => TaskType() == TaskTypes.ResponseAnswered;
 
     public string TaskType() =>
         Change.Kind switch
         {
-            PartyChangeKind.Added when Change.Party == Recipient => WaitingTypes.Joined,
-            PartyChangeKind.Resumed or PartyChangeKind.HearingReinstated => WaitingTypes.Resumed,
-            PartyChangeKind.HearingMoved => WaitingTypes.HearingMoved,
-            PartyChangeKind.HearingCancelled => WaitingTypes.HearingCancelled,
-            PartyChangeKind.Sent => WaitingTypes.Sent,
-            PartyChangeKind.GivenUp => WaitingTypes.GivenUp,
-            PartyChangeKind.Declined or PartyChangeKind.SignedWithReservation => WaitingTypes.ResponseAnswered,
-            _ when Change.IsDecision() => WaitingTypes.Decided,
-            _ => WaitingTypes.Parties,
+            PartyChangeKind.Added when Change.Party == Recipient => TaskTypes.Joined,
+            PartyChangeKind.Resumed or PartyChangeKind.HearingReinstated => TaskTypes.Resumed,
+            PartyChangeKind.HearingMoved => TaskTypes.HearingMoved,
+            PartyChangeKind.HearingCancelled => TaskTypes.HearingCancelled,
+            PartyChangeKind.Sent => TaskTypes.Sent,
+            PartyChangeKind.GivenUp => TaskTypes.GivenUp,
+            PartyChangeKind.Declined or PartyChangeKind.SignedWithReservation => TaskTypes.ResponseAnswered,
+            _ when Change.IsDecision() => TaskTypes.Decided,
+            _ => TaskTypes.Parties,
         };
 }

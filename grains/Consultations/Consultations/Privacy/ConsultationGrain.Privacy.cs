@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.PersonalDataDetector;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Shared.PersonalData;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
@@ -31,7 +31,7 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
         });
     }
 
-    public async Task<Outcome<ResponseView>> Redact(
+    public async Task<Outcome<ResponseView>> RedactResponse(
         Command command,
         ResponseRedaction redaction,
         CancellationToken cancellation
@@ -120,13 +120,13 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
         return UnconfirmedFindingViews(by, await findings.ScanUnsavedText(Id, party, words!), section: null, party);
     }
 
-    public async Task<ImmutableArray<SearchablePart>> SearchableParts(Caller by, CancellationToken cancellation) =>
+    public async Task<ImmutableArray<SearchablePart>> ListSearchableParts(Caller by, CancellationToken cancellation) =>
         CheckCanRead(by) is null ? [.. await textParts.ReadParts(by, cancellation)] : [];
 
     public async Task<bool> ContainsWords(Caller by, string words, CancellationToken cancellation) =>
         CheckCanRead(by) is null && await textParts.ContainsWords(by, words, cancellation);
 
-    public async Task<ImmutableArray<TextPart>> FindPartsWithWords(
+    public async Task<ImmutableArray<TextPart>> ListPartsWithWords(
         Caller by,
         string words,
         CancellationToken cancellation

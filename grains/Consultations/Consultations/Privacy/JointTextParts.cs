@@ -1,6 +1,6 @@
 using System.Globalization;
+using NetworkBackend.Formats.DocumentWriters;
 using NetworkBackend.Html;
-using NetworkBackend.Shared.Exports;
 
 namespace NetworkBackend.Consultations;
 
@@ -42,7 +42,7 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
         return ContainsAllWords([.. parts.SelectMany(it => it.Texts)], words);
     }
 
-    /// <inheritdoc cref="IConsultationPrivacy.FindPartsWithWords"/>
+    /// <inheritdoc cref="IConsultationPrivacy.ListPartsWithWords"/>
     public async Task<ImmutableArray<TextPart>> FindPartsWithWords(
         Caller by,
         string words,
@@ -60,7 +60,7 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
             .Split([' ', '-'], StringSplitOptions.RemoveEmptyEntries)
             .All(word => searched.Any(text => text.Contains(word, StringComparison.OrdinalIgnoreCase)));
 
-    /// <inheritdoc cref="IConsultationPrivacy.SearchableParts"/>
+    /// <inheritdoc cref="IConsultationPrivacy.ListSearchableParts"/>
     public Task<List<SearchablePart>> ReadParts(Caller by, CancellationToken cancellation) =>
         ReadParts(by, needsAllTexts: true, cancellation);
 

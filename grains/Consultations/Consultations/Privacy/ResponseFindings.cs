@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
+using NetworkBackend.Formats.PersonalDataDetector;
 using NetworkBackend.PersonalData;
-using NetworkBackend.Shared.PersonalData;
 
 namespace NetworkBackend.Consultations;
 

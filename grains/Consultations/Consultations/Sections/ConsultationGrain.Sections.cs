@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.Diff;
 
 namespace NetworkBackend.Consultations;
 
@@ -58,7 +58,7 @@ internal sealed partial class ConsultationGrain : IConsultationSections
         return outcome.Select(_ => view);
     }
 
-    public async Task<Outcome<EditReview>> ReviewEdit(Caller by, EditToReview edit, CancellationToken cancellation)
+    public async Task<Outcome<EditReview>> PreviewSectionEdit(Caller by, EditToReview edit, CancellationToken cancellation)
     {
         var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(edit.Section);
         if (refusal is not null)
@@ -104,7 +104,7 @@ internal sealed partial class ConsultationGrain : IConsultationSections
             cancellation
         );
 
-    public async Task<Outcome<SectionView>> Section(Caller by, int number, CancellationToken cancellation)
+    public async Task<Outcome<SectionView>> GetSection(Caller by, int number, CancellationToken cancellation)
     {
         var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(number);
         if (refusal is not null)
@@ -115,7 +115,7 @@ internal sealed partial class ConsultationGrain : IConsultationSections
         return await BuildView(Committed.Response.Sections[number - 1], cancellation);
     }
 
-    public async Task<Outcome<SectionView>> SectionAtVersion(
+    public async Task<Outcome<SectionView>> GetSectionAtVersion(
         Caller by,
         int number,
         int version,
@@ -132,7 +132,7 @@ internal sealed partial class ConsultationGrain : IConsultationSections
         return section is null ? ConsultationRefusals.NoSectionVersion : await BuildView(section, cancellation);
     }
 
-    public async Task<Outcome<ImmutableArray<SectionVersion>>> SectionVersions(
+    public async Task<Outcome<ImmutableArray<SectionVersion>>> ListSectionVersions(
         Caller by,
         int number,
         int after,
@@ -150,7 +150,7 @@ internal sealed partial class ConsultationGrain : IConsultationSections
         return await SectionHistory.ListVersions(readModel, Id, number, after, limit, redacted, cancellation);
     }
 
-    public async Task<Outcome<VersionDifference>> SectionDifference(
+    public async Task<Outcome<VersionDifference>> GetSectionDifference(
         Caller by,
         int number,
         int? from,
@@ -195,8 +195,8 @@ internal sealed partial class ConsultationGrain : IConsultationSections
         }
 
         var quoted = await GrainFactory
-            .Proceedings(source.Activity)
-            .Quote(by, source.Part, source.Version, cancellation);
+            .Minutes(source.Activity)
+            .GetPartForQuoting(by, source.Part, source.Version, cancellation);
         return quoted.Succeeded
             ? ResponseTexts.PrepareSection(number, text, quoted.Value)
             : (null, null, quoted.Refusal);

@@ -1,6 +1,6 @@
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Shared.Texts.Merging;
-using NetworkBackend.Shared.Texts.Reviewing;
+using NetworkBackend.Formats.Diff.Merging;
+using NetworkBackend.Formats.Diff.Reviewing;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Consultations;
 

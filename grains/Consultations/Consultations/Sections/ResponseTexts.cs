@@ -1,5 +1,6 @@
 using System.Text;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Minutes;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 
 namespace NetworkBackend.Consultations;
 

@@ -10,7 +10,7 @@ internal sealed class SectionWritersGrain(TimeProvider clock) : Grain, ISectionW
 
     private readonly Dictionary<(OrganisationId Organisation, KeyId? Session), long> _here = [];
 
-    public Task<ImmutableArray<OrganisationId>> Come(
+    public Task<ImmutableArray<OrganisationId>> RegisterEditor(
         OrganisationId organisation,
         KeyId? session,
         CancellationToken cancellation

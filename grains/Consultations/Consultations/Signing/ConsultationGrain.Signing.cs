@@ -1,5 +1,5 @@
 using NetworkBackend.Centres;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.Diff;
 
 namespace NetworkBackend.Consultations;
 
@@ -126,7 +126,7 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
             : await changes.FindSinceReply(Journal.Stream, party, cancellation);
     }
 
-    public async Task<Outcome<ImmutableArray<SectionDifference>>> DifferenceSinceVerdict(
+    public async Task<Outcome<ImmutableArray<SectionDifference>>> ListDifferencesSinceVerdict(
         Caller by,
         OrganisationId centre,
         CancellationToken cancellation

@@ -5,7 +5,7 @@ namespace NetworkBackend.Consultations;
 /// <summary>Exporting and submitting a response, and recording its outcome.</summary>
 internal sealed partial class ConsultationGrain : IConsultationSubmission
 {
-    public async Task<Outcome<SubmissionView>> Submit(
+    public async Task<Outcome<SubmissionView>> SubmitResponse(
         Command command,
         NewSubmission submission,
         CancellationToken cancellation
@@ -57,7 +57,7 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
             cancellation
         );
 
-    public async Task<ResponseContact?> FindKeptContact(Caller by, CancellationToken cancellation)
+    public async Task<ResponseContact?> GetRetainedContact(Caller by, CancellationToken cancellation)
     {
         var refusal = CheckCanReadResponse(by) ?? Committed.Response.CheckIsLead(by);
         return refusal is null ? await files.ReadKeptContact(Committed.Response, cancellation) : null;
@@ -129,7 +129,7 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
             cancellation
         );
 
-    public async Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation)
+    public async Task<Outcome<ResponseFile>> GetResponseFile(Caller by, ResponseFormat format, CancellationToken cancellation)
     {
         var consultation = Committed;
         return consultation.Response.Submission is null && CheckCanReadResponse(by) is { } refusal
@@ -137,7 +137,7 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
             : await files.RenderCurrent(consultation, format, cancellation);
     }
 
-    public async Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<SubmissionView>> GetSubmission(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
         var state = Committed;
@@ -146,7 +146,7 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
             : await views.BuildView(Id, state, state.AsSubmissionReader(by), cancellation);
     }
 
-    public async Task<Outcome<ResponseFile>> SubmittedFile(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<ResponseFile>> GetSubmittedFile(Caller by, CancellationToken cancellation)
     {
         if (CheckCanReadSubmission(by) is { } refusal)
         {
@@ -157,7 +157,7 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
         return file is null ? ConsultationRefusals.FileRedacted : file;
     }
 
-    public async Task<Outcome<string>> SubmittedText(CancellationToken cancellation)
+    public async Task<Outcome<string>> GetSubmittedText(CancellationToken cancellation)
     {
         var consultation = Committed;
         if (consultation.Response.Submission is not { } submission)

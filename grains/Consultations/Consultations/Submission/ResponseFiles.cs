@@ -2,8 +2,8 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Centres;
+using NetworkBackend.Formats.DocumentWriters;
 using NetworkBackend.Places;
-using NetworkBackend.Shared.Exports;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
@@ -143,7 +143,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         }
 
         var sender = JournalJson.Read<ResponseSender>(body);
-        var lead = await grains.CentreQueries.Shown(response.Lead, cancellation);
+        var lead = await grains.CentreQueries.GetForDisplay(response.Lead, cancellation);
         var centre = lead?.Profile.Contact;
         return new(
             sender.Contact is "" ? null : sender.Contact,
@@ -193,7 +193,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     )
     {
         var lead = response.IsLeadPrintedAsSender
-            ? await grains.CentreQueries.Shown(response.Lead, cancellation)
+            ? await grains.CentreQueries.GetForDisplay(response.Lead, cancellation)
             : null;
         var centre = lead?.Profile.Contact;
         var telephone = contact?.Telephone ?? centre?.Telephone ?? "";

@@ -1,5 +1,6 @@
-using NetworkBackend.Shared.Exports;
-using NetworkBackend.Shared.Exports.Markup;
+using NetworkBackend.Formats.DocumentWriters;
+using NetworkBackend.Formats.DocumentWriters.Markup;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 

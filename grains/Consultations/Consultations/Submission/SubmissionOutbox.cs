@@ -83,7 +83,7 @@ internal sealed class SubmissionOutbox(IGrainFactory grains, AnnouncementLog ann
     {
         var lead = jointText.Response.Lead;
         var signers = jointText.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre).ToImmutableArray();
-        var centres = signers.RemoveRange(await grains.CentreQueries.Missing(signers, CancellationToken.None));
+        var centres = signers.RemoveRange(await grains.CentreQueries.ListUnknownIds(signers, CancellationToken.None));
         var members = await grains.MembersAmong([.. signers.Union([lead])], CancellationToken.None);
         return wantedAnnouncement with
         {

@@ -1,4 +1,4 @@
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Consultations;
 
@@ -53,7 +53,7 @@ internal sealed record EventsSinceLeadActed(ImmutableArray<(string Type, int Ver
     /// <summary>Says why the lead has a step. Each new cause makes it a new task.</summary>
     public ResponseStep WithCauseOfStep(ResponseStep step)
     {
-        if (step.Type is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled)
+        if (step.Type is TaskTypes.HearingMoved or TaskTypes.HearingCancelled)
         {
             return VersionsOf(["consultation.changed"]).Any() ? step : step with { Origin = TaskOrigin.OwnStep };
         }
@@ -80,20 +80,20 @@ internal sealed record EventsSinceLeadActed(ImmutableArray<(string Type, int Ver
 
     private static bool IsLeadsOwnWork(ResponseStep step) =>
         step.Type
-            is WaitingTypes.Section
-                or WaitingTypes.Signing
-                or WaitingTypes.Signature
-                or WaitingTypes.Findings
-                or WaitingTypes.Finishing
-                or WaitingTypes.Submission
-                or WaitingTypes.Sending;
+            is TaskTypes.Section
+                or TaskTypes.Signing
+                or TaskTypes.Signature
+                or TaskTypes.Findings
+                or TaskTypes.Finishing
+                or TaskTypes.Submission
+                or TaskTypes.Sending;
 
     /// <summary>The last answer makes a text ready to finish. Of many edits, only the first is news.</summary>
     private int? VersionOfCauseByOthers(ResponseStep step) =>
         step.Type switch
         {
-            WaitingTypes.Submission or WaitingTypes.Findings => VersionsOf(answering).LastOrDefault(),
-            WaitingTypes.Signing => VersionsOf(["consultation.section_written"]).FirstOrDefault(),
+            TaskTypes.Submission or TaskTypes.Findings => VersionsOf(answering).LastOrDefault(),
+            TaskTypes.Signing => VersionsOf(["consultation.section_written"]).FirstOrDefault(),
             _ => null,
         };
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Consultations;
 
@@ -17,7 +17,7 @@ internal sealed partial record JointResponse
             && CurrentSections.Any(it => it.Bytes == 0 && it.Contributors.Contains(organisation))
         )
         {
-            yield return new(WaitingTypes.Section, deadline, By: asker);
+            yield return new(TaskTypes.Section, deadline, By: asker);
         }
 
         if (
@@ -26,23 +26,23 @@ internal sealed partial record JointResponse
                 is { } replaced
         )
         {
-            yield return new(WaitingTypes.Replaced, deadline) { Section = replaced.Section, By = replaced.By };
+            yield return new(TaskTypes.Replaced, deadline) { Section = replaced.Section, By = replaced.By };
         }
 
         if (IsUnderWay && isAsked)
         {
-            yield return new(WaitingTypes.Discussion, deadline);
+            yield return new(TaskTypes.Discussion, deadline);
         }
 
         if (Threads.MessageUnreadBy(organisation) is { } message)
         {
-            yield return new(WaitingTypes.Message, deadline, By: Threads.Subjects[message].Author) { Change = message };
+            yield return new(TaskTypes.Message, deadline, By: Threads.Subjects[message].Author) { Change = message };
         }
 
         if (AcceptsVerdicts && PartiesWithPendingVerdict.Contains(organisation))
         {
             var hasAnswered = Verdicts.Any(it => it.Centre == organisation);
-            yield return new(WaitingTypes.Signature, deadline, By: asker)
+            yield return new(TaskTypes.Signature, deadline, By: asker)
             {
                 IsAskedAgain = hasAnswered,
                 TimesAnswered = AnswerCounts.GetValueOrDefault(organisation.Value),
@@ -56,17 +56,17 @@ internal sealed partial record JointResponse
 
         if (PendingReviewers.Contains(organisation) || (organisation == Lead && IsHeldByFindings))
         {
-            yield return new(WaitingTypes.Findings, deadline);
+            yield return new(TaskTypes.Findings, deadline);
         }
 
         if (State == ResponseState.Ready && organisation == Lead)
         {
-            yield return new(WaitingTypes.Submission, deadline);
+            yield return new(TaskTypes.Submission, deadline);
         }
 
         if (Submission is { Facts.IsUnsent: true } && organisation == Lead)
         {
-            yield return new(WaitingTypes.Sending, deadline);
+            yield return new(TaskTypes.Sending, deadline);
         }
     }
 
@@ -96,7 +96,7 @@ internal sealed partial record JointResponse
         return type switch
         {
             // Further decisions send no e-mail until the task is dismissed, unless they bring comments.
-            WaitingTypes.Decided => step with
+            TaskTypes.Decided => step with
             {
                 By = latest.Change.Party,
                 Change = notices.LastOrDefault(it => it.HasUnreadComments, notices[0]).Number,
@@ -104,9 +104,9 @@ internal sealed partial record JointResponse
                     it is { Change.Kind: PartyChangeKind.ThreadResolved, HasUnreadComments: false }
                 ),
             },
-            WaitingTypes.ResponseAnswered => step with { By = latest.Change.Party, Events = EventsForLead(notices) },
-            WaitingTypes.Parties when asker is null => step with { Events = EventsForLead(notices) },
-            WaitingTypes.Parties => step,
+            TaskTypes.ResponseAnswered => step with { By = latest.Change.Party, Events = EventsForLead(notices) },
+            TaskTypes.Parties when asker is null => step with { Events = EventsForLead(notices) },
+            TaskTypes.Parties => step,
             _ when latest.By == latest.Recipient => step with { Origin = TaskOrigin.OwnStep },
 
             // An e-mail to a public address has no title, so without a sender the lead's name says which text it is.

@@ -1,4 +1,4 @@
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Consultations;
 
@@ -24,8 +24,8 @@ internal static class ResponseTasks
         var isAsked = !discussion.Unanswered.IsEmpty;
         var steps = jointText
             .Response.PendingStepsFor(party, jointText.ResponseReadyBy, isAsked)
-            .Where(it => it.Type != WaitingTypes.Joined || IsStillNewTo(jointText.Response, party, discussion))
-            .Select(it => it.Type == WaitingTypes.Discussion ? WithContributions(it, discussion.Unanswered) : it)
+            .Where(it => it.Type != TaskTypes.Joined || IsStillNewTo(jointText.Response, party, discussion))
+            .Select(it => it.Type == TaskTypes.Discussion ? WithContributions(it, discussion.Unanswered) : it)
             .ToImmutableArray();
         var notices = steps.Where(StaysUntilRead);
         if (jointText.Response.State == ResponseState.Abandoned)
@@ -34,7 +34,7 @@ internal static class ResponseTasks
         }
 
         var work = WorkTasksBesideComments(jointText, party, steps.RemoveAll(StaysUntilRead), discussion, now)
-            .Where(it => it.Type != WaitingTypes.Reading || !discussion.HasReplied)
+            .Where(it => it.Type != TaskTypes.Reading || !discussion.HasReplied)
             .Select(it => party == jointText.Response.Lead ? it : WithReplyDate(it, jointText, now))
             .Select(it => it with { IsPaused = jointText.Response.FixedFile is not null && NeedsOpenText(it) });
         return [.. work, .. notices];
@@ -43,14 +43,14 @@ internal static class ResponseTasks
     /// <summary>True for the notice of an answer, a message, or the end of a text, amendment or thread.</summary>
     public static bool OutlastsDeadline(ResponseStep step) =>
         step.Type
-            is WaitingTypes.Sent
-                or WaitingTypes.GivenUp
-                or WaitingTypes.Decided
-                or WaitingTypes.ResponseAnswered
-                or WaitingTypes.Message;
+            is TaskTypes.Sent
+                or TaskTypes.GivenUp
+                or TaskTypes.Decided
+                or TaskTypes.ResponseAnswered
+                or TaskTypes.Message;
 
     private static bool NeedsOpenText(ResponseStep step) =>
-        step.Type is WaitingTypes.Signature or WaitingTypes.Discussion;
+        step.Type is TaskTypes.Signature or TaskTypes.Discussion;
 
     /// <summary>Each contribution makes the discussion a new task, also for staff who have seen it before.</summary>
     private static ResponseStep WithContributions(ResponseStep step, ImmutableArray<WaitingContribution> unanswered) =>
@@ -74,14 +74,14 @@ internal static class ResponseTasks
         var until = round.DueAt() < step.Until ? round.DueAt()!.Value : step.Until;
 
         // A question that is asked after the reply date is not overdue.
-        if (step.Type == WaitingTypes.Discussion && until > now)
+        if (step.Type == TaskTypes.Discussion && until > now)
         {
             return step with { Until = until };
         }
 
         if (
             step.Type
-            is not (WaitingTypes.Reading or WaitingTypes.Section or WaitingTypes.Joined or WaitingTypes.Signature)
+            is not (TaskTypes.Reading or TaskTypes.Section or TaskTypes.Joined or TaskTypes.Signature)
         )
         {
             return step;
@@ -116,7 +116,7 @@ internal static class ResponseTasks
             return WorkTasks(jointText, party, steps, now);
         }
 
-        var others = steps.RemoveAll(it => it.Type == WaitingTypes.Discussion);
+        var others = steps.RemoveAll(it => it.Type == TaskTypes.Discussion);
         var comments = steps.Except(others).Select(it => AdjustToCurrentRound(it, jointText, party, now));
         return comments.Concat(WorkTasks(jointText, party, others, now));
     }
@@ -131,11 +131,11 @@ internal static class ResponseTasks
         // The other parties keep their tasks, so that e-mail does not ask them anew if the text is opened again.
         if (jointText.Response.FixedFile is not null && party == jointText.Response.Lead)
         {
-            var news = steps.Where(it => it.Type is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled);
+            var news = steps.Where(it => it.Type is TaskTypes.HearingMoved or TaskTypes.HearingCancelled);
             return
             [
                 AdjustToCurrentRound(
-                    new ResponseStep(WaitingTypes.Sending, jointText.ResponseReadyBy),
+                    new ResponseStep(TaskTypes.Sending, jointText.ResponseReadyBy),
                     jointText,
                     party,
                     now
@@ -155,7 +155,7 @@ internal static class ResponseTasks
 
         if (jointText.Profile.IsCancelled)
         {
-            return steps.RemoveAll(it => it.Type != WaitingTypes.HearingCancelled);
+            return steps.RemoveAll(it => it.Type != TaskTypes.HearingCancelled);
         }
 
         // An unread notice must not keep a draft from being announced, or a lead from being reminded.
@@ -169,7 +169,7 @@ internal static class ResponseTasks
 
         bool IsNewsToLead(ResponseStep other) =>
             party == jointText.Response.Lead
-            && other.Type is WaitingTypes.Discussion or WaitingTypes.Replaced or WaitingTypes.Joined;
+            && other.Type is TaskTypes.Discussion or TaskTypes.Replaced or TaskTypes.Joined;
     }
 
     private static ImmutableArray<ResponseStep> TasksAfterDeadline(
@@ -190,23 +190,23 @@ internal static class ResponseTasks
             var isAskedLate = response
                 .PartiesWithPendingVerdict.Except(response.PartiesThatMissedDeadline)
                 .Contains(party);
-            var request = response.AcceptsVerdicts ? WaitingTypes.Signature : WaitingTypes.Joined;
+            var request = response.AcceptsVerdicts ? TaskTypes.Signature : TaskTypes.Joined;
             return isAskedLate ? steps.RemoveAll(it => it.Type != request) : [];
         }
 
         if (response.IsUnderWay)
         {
             var open = steps.Where(it =>
-                it is { Type: WaitingTypes.Discussion, Change: not null } or { Type: WaitingTypes.Findings }
+                it is { Type: TaskTypes.Discussion, Change: not null } or { Type: TaskTypes.Findings }
             );
             return
             [
-                new(WaitingTypes.Finishing, jointText.ResponseReadyBy) { Change = response.ReminderCount + 1 },
+                new(TaskTypes.Finishing, jointText.ResponseReadyBy) { Change = response.ReminderCount + 1 },
                 .. open,
             ];
         }
 
-        return steps.RemoveAll(it => it.Type != WaitingTypes.Sending);
+        return steps.RemoveAll(it => it.Type != TaskTypes.Sending);
     }
 
     /// <summary>Keeps the text on the first page of a party that has no other task for it.</summary>
@@ -216,16 +216,16 @@ internal static class ResponseTasks
         if (party != response.Lead)
         {
             var isWanted = response.AsksForFeedback && response.PartiesWithPendingVerdict.Contains(party);
-            return isWanted ? new(WaitingTypes.Reading, jointText.ResponseReadyBy, By: response.Lead) : null;
+            return isWanted ? new(TaskTypes.Reading, jointText.ResponseReadyBy, By: response.Lead) : null;
         }
 
         return response switch
         {
-            { AcceptsVerdicts: true } => new(WaitingTypes.Finishing, jointText.ResponseReadyBy)
+            { AcceptsVerdicts: true } => new(TaskTypes.Finishing, jointText.ResponseReadyBy)
             {
                 Change = response.ReminderCount,
             },
-            { State: ResponseState.Drafting, HasText: true } => new(WaitingTypes.Signing, jointText.ResponseReadyBy),
+            { State: ResponseState.Drafting, HasText: true } => new(TaskTypes.Signing, jointText.ResponseReadyBy),
             _ => null,
         };
     }
@@ -239,7 +239,7 @@ internal static class ResponseTasks
     )
     {
         var response = jointText.Response;
-        if (step.Type == WaitingTypes.Signature)
+        if (step.Type == TaskTypes.Signature)
         {
             var isReminded = party != response.Lead && response.ReplyRound.PartiesRemindedToSign.Contains(party);
             step = step with
@@ -251,15 +251,15 @@ internal static class ResponseTasks
 
         var isForNotes =
             step.Type
-            is WaitingTypes.Signature
-                or WaitingTypes.Finishing
-                or WaitingTypes.Submission
-                or WaitingTypes.Section
-                or WaitingTypes.Reading
-                or WaitingTypes.Discussion
-                or WaitingTypes.Signing
-                or WaitingTypes.Findings
-                or WaitingTypes.Sending;
+            is TaskTypes.Signature
+                or TaskTypes.Finishing
+                or TaskTypes.Submission
+                or TaskTypes.Section
+                or TaskTypes.Reading
+                or TaskTypes.Discussion
+                or TaskTypes.Signing
+                or TaskTypes.Findings
+                or TaskTypes.Sending;
         if (!isForNotes || jointText.Profile.Kind != JointTextKind.OralHearing)
         {
             return step;

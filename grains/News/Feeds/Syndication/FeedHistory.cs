@@ -86,7 +86,7 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
         return times.FirstOrDefault();
     }
 
-    /// <inheritdoc cref="ISyndicationQueries.LastModified"/>
+    /// <inheritdoc cref="ISyndicationQueries.GetLastModified"/>
     public async Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation)
     {
         var stream = FeedEntries.StreamNameOf(feed);

@@ -1,6 +1,6 @@
 using NetworkBackend.Centres;
+using NetworkBackend.Minutes;
 using NetworkBackend.Networks;
-using NetworkBackend.Proceedings;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds.Syndication;

@@ -18,7 +18,7 @@ internal sealed class SyndicationQueries(
 {
     private const int MaxChanges = 100;
 
-    public async Task<SyndicatedPage> Read(FeedQuery query, FeedExtras extras, CancellationToken cancellation)
+    public async Task<SyndicatedPage> GetPage(FeedQuery query, FeedExtras extras, CancellationToken cancellation)
     {
         // The changes are read first. So the page has every change since the archive that it links to.
         var recent = query switch
@@ -39,18 +39,18 @@ internal sealed class SyndicationQueries(
         );
     }
 
-    public Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation) =>
+    public Task<DateTimeOffset?> GetLastModified(FeedId feed, CancellationToken cancellation) =>
         history.LastModified(feed, cancellation);
 
-    public async Task<FeedDocument> Document(FeedId feed, int newest, CancellationToken cancellation)
+    public async Task<FeedDocument> GetSubscriptionDocument(FeedId feed, int newest, CancellationToken cancellation)
     {
         var version = await history.ReadVersion(feed, cancellation);
         FeedQuery query = new(feed, Selection.All, After: null, newest);
-        var page = await Read(query, FeedExtras.Tombstones | FeedExtras.ChangedSinceArchive, cancellation);
+        var page = await GetPage(query, FeedExtras.Tombstones | FeedExtras.ChangedSinceArchive, cancellation);
         return new(version, page.Changed, page.Entries, page.Gone, page.Next?.Place, page.Previous);
     }
 
-    public async Task<FeedArchive?> Archive(FeedId feed, long number, CancellationToken cancellation)
+    public async Task<FeedArchive?> GetArchive(FeedId feed, long number, CancellationToken cancellation)
     {
         var parts = FeedHistory.CountCompleteArchiveParts(await history.ReadVersion(feed, cancellation));
         if (
@@ -73,19 +73,19 @@ internal sealed class SyndicationQueries(
         );
     }
 
-    public async Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation) =>
-        (await PublicUpdate(update, cancellation))?.Entry;
+    public async Task<SyndicatedEntry?> GetEntry(UpdateId update, CancellationToken cancellation) =>
+        (await GetPublicUpdate(update, cancellation))?.Entry;
 
-    public Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation) =>
+    public Task<PublicUpdate?> GetPublicUpdate(UpdateId update, CancellationToken cancellation) =>
         entries.FindPublicUpdate(update, cancellation);
 
-    public Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation) =>
+    public Task<ImmutableArray<NamedFeed>> ListNamedFeeds(FeedId? after, int limit, CancellationToken cancellation) =>
         entries.ReadFeedNames(after, limit, cancellation);
 
-    public Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation) =>
+    public Task<DateTimeOffset?> GetNamedFeedsLastModified(CancellationToken cancellation) =>
         entries.FeedNamesChangedAt(cancellation);
 
-    public Task<NamedFeed> NameOf(FeedId feed, CancellationToken cancellation) =>
+    public Task<NamedFeed> GetNamedFeed(FeedId feed, CancellationToken cancellation) =>
         entries.ReadFeedNames(feed, cancellation);
 
     private async Task<FirstPageExtras> ChangesSinceLastArchive(

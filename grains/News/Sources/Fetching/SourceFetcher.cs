@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.FeedParsing.Reading;
 using NetworkBackend.Shared.Outbound;
-using NetworkBackend.Sources.Reading;
 
 namespace NetworkBackend.Sources.Fetching;
 

@@ -1,7 +1,7 @@
 using System.Text;
-using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Reading;
 using NetworkBackend.Sources.Fetching;
-using NetworkBackend.Sources.Reading;
 using NetworkBackend.Sources.WordPress;
 
 namespace NetworkBackend.Sources.Finding;

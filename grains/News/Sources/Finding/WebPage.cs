@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Sources.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading;
 using NetworkBackend.Sources.WordPress;
 
 namespace NetworkBackend.Sources.Finding;

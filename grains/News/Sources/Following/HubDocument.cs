@@ -16,7 +16,7 @@ internal static class HubDocument
         CancellationToken cancellation
     )
     {
-        var isSigned = PushSignature.IsValid(delivery.Signature, secret, delivery.Body.AsSpan());
+        var isSigned = WebSubSignature.IsValid(delivery.Signature, secret, delivery.Body.AsSpan());
         if (string.IsNullOrEmpty(delivery.Coding))
         {
             return isSigned ? delivery.Body.AsMemory() : null;
@@ -28,7 +28,7 @@ internal static class HubDocument
             await using var decoded = ContentDecoder.Decompress(sent, delivery.Coding);
             return
                 await ContentDecoder.ReadUpToLimit(decoded, maxBytes, cancellation) is { } document
-                && (isSigned || PushSignature.IsValid(delivery.Signature, secret, document))
+                && (isSigned || WebSubSignature.IsValid(delivery.Signature, secret, document))
                 ? document
                 : null;
         }

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.FeedParsing.Recognising;
 
 namespace NetworkBackend.Sources.Recognising;
 

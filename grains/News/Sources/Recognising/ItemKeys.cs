@@ -1,7 +1,8 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Recognising;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Sources.Cleaning;
 
 namespace NetworkBackend.Sources.Recognising;
 

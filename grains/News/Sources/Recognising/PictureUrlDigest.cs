@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using System.Web;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Sources.Recognising;
 

@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using NetworkBackend.Formats.FeedParsing.Recognising;
 
 namespace NetworkBackend.Sources.Recognising;
 

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Sources.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading;
 
 namespace NetworkBackend.Sources.Scheduling;
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Sources.Reading.Formats;
+using NetworkBackend.Formats.FeedParsing.Reading.Formats;
 using NetworkBackend.Sources.Recognising;
 
 namespace NetworkBackend.Sources.WordPress;

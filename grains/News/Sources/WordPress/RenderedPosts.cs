@@ -1,7 +1,7 @@
 using System.Net;
-using NetworkBackend.Sources.Cleaning;
-using NetworkBackend.Sources.Reading;
-using NetworkBackend.Sources.Reading.Formats;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading.Formats;
 
 namespace NetworkBackend.Sources.WordPress;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Sources.Recognising;
 
 namespace NetworkBackend.Sources.WordPress;

@@ -1,7 +1,7 @@
 using System.Globalization;
+using NetworkBackend.Formats.FeedParsing.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading.Formats;
 using NetworkBackend.Sources.Fetching;
-using NetworkBackend.Sources.Reading;
-using NetworkBackend.Sources.Reading.Formats;
 
 namespace NetworkBackend.Sources.WordPress;
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Sources.Reading.Formats;
+using NetworkBackend.Formats.FeedParsing.Reading.Formats;
 
 namespace NetworkBackend.Sources.WordPress;
 

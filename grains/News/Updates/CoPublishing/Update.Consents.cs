@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Centres;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Updates;
 

@@ -29,7 +29,7 @@ internal sealed partial class UpdateGrain : IUpdateCoPublishing
         );
     }
 
-    public Task<Outcome<UpdateView>> TakeBackInvitation(
+    public Task<Outcome<UpdateView>> RevokeInvitation(
         Command command,
         OrganisationId centre,
         CancellationToken cancellation
@@ -82,7 +82,7 @@ internal sealed partial class UpdateGrain : IUpdateCoPublishing
         CancellationToken cancellation
     ) => RedactComments(command, (OrganisationId?)centre, cancellation);
 
-    public async Task<ChangesSinceAnswer?> FindChangesSinceAnswer(
+    public async Task<ChangesSinceAnswer?> GetChangesSinceAnswer(
         Caller by,
         OrganisationId centre,
         CancellationToken cancellation

@@ -30,7 +30,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
         CancellationToken cancellation
     ) => EraseEarlier(command, correction: null, revision, cancellation);
 
-    public async Task<bool> ForgetPicture(PictureId picture, CancellationToken cancellation)
+    public async Task<bool> RemoveDeletedPicture(PictureId picture, CancellationToken cancellation)
     {
         Command command = new(Caller.System, $"{Id}:forget:{picture}", Fingerprint: "");
         var outcome = await RecordAndErase(command, _ => Decision.AlreadySo, Plan, it => it.WriteCount, cancellation);
@@ -245,7 +245,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
         var all = await history.ListWritings(cancellation);
         var writings = all.RemoveAll(it => revision is not null && it.Revision != revision);
         var shownPictures = writings.SelectMany(it => it.Said.PictureIds()).Distinct();
-        var pictures = await GrainFactory.PictureQueries.Find([.. shownPictures], cancellation);
+        var pictures = await GrainFactory.PictureQueries.ListByIds([.. shownPictures], cancellation);
         return [.. update.RedactionsOfEarlierContent(writings, pictures.Select(it => it.Id), reasonHash, Clock.Now())];
     }
 

@@ -37,7 +37,7 @@ internal sealed partial class UpdateGrain
         return mayRead ? await similar.Describe(update.Owner, update.SimilarToReview, cancellation) : [];
     }
 
-    public async Task<Outcome<UpdateView>> ReviewSimilar(
+    public async Task<Outcome<UpdateView>> ReviewSimilarUpdates(
         Command command,
         SimilarUpdatesReview review,
         CancellationToken cancellation
@@ -77,7 +77,7 @@ internal sealed partial class UpdateGrain
 
         // Its own erasure finds the updates about which staff have just decided.
         SimilarUpdatesReview decided = new(Erase: [], Keep: [Id, .. review.Keep, .. review.Erase]);
-        return outcome.Succeeded ? await grain.ReviewSimilar(command.Step("review"), decided, cancellation) : outcome;
+        return outcome.Succeeded ? await grain.ReviewSimilarUpdates(command.Step("review"), decided, cancellation) : outcome;
     }
 
     private async Task<Update?> LoadForEditor(Caller by, CancellationToken cancellation)

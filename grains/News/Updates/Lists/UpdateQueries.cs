@@ -48,10 +48,10 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
         ];
     }
 
-    public Task<Announced?> Announced(UpdateId update, CancellationToken cancellation) =>
+    public Task<Announced?> GetAnnouncedItem(UpdateId update, CancellationToken cancellation) =>
         sources.FindAnnouncedItemIncludingUnlisted(update, cancellation);
 
-    public async Task<Announced?> AnnouncedTo(
+    public async Task<Announced?> GetAnnouncedItemForStaff(
         Caller by,
         OrganisationId organisation,
         UpdateId update,
@@ -61,7 +61,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
             ? await sources.FindAnnouncedItemVisibleTo(organisation, update, cancellation)
             : null;
 
-    public async Task<ImmutableArray<ActivityId?>> AnnouncedActivities(
+    public async Task<ImmutableArray<ActivityId?>> ListAnnouncedActivities(
         ImmutableArray<UpdateId> updates,
         CancellationToken cancellation
     )
@@ -70,7 +70,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
         return [.. updates.Select(it => announced.GetValueOrDefault(it)?.Activity)];
     }
 
-    public async Task<ImmutableArray<OrganisationId>> Unattended(
+    public async Task<ImmutableArray<OrganisationId>> ListCentresWithoutStaff(
         ImmutableArray<OrganisationId> centres,
         CancellationToken cancellation
     )

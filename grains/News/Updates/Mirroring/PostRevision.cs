@@ -1,5 +1,5 @@
 using NetworkBackend.Files;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Updates;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;
-using NetworkBackend.Sources.Cleaning;
 
 namespace NetworkBackend.Updates;
 
@@ -49,7 +49,7 @@ internal sealed partial record Update
     [JsonIgnore]
     private bool HasEnded => State == UpdateState.Merged || (State == UpdateState.Withdrawn && !MayReturn);
 
-    /// <inheritdoc cref="IUpdateMirroring.TakesImportedPictures"/>
+    /// <inheritdoc cref="IUpdateMirroring.CanImportPictures"/>
     public bool TakesImportedPictures() =>
         State == UpdateState.Unknown || (ImportOrigin is not null && !HasEnded && ImportedPictures.TakesNewPictures());
 

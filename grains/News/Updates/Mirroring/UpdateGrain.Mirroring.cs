@@ -52,7 +52,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         }
     }
 
-    public async Task<bool> TakesImportedPictures(CancellationToken cancellation)
+    public async Task<bool> CanImportPictures(CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
         var update = Committed;
@@ -116,7 +116,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         return (await TryReviseFromPost(command, change, history, PostWriter.Export, cancellation)).Outcome;
     }
 
-    public Task CompareWithWordPressExport(UpdateContent post, bool knowsPictures, CancellationToken cancellation) =>
+    public Task HideIfCutInWordPressExport(UpdateContent post, bool knowsPictures, CancellationToken cancellation) =>
         CompareWithOriginal(new ReadOriginal(PostWriter.Export, post) { KnowsPictures = knowsPictures }, cancellation);
 
     public async Task<bool> WithdrawPrivatePost(CancellationToken cancellation)

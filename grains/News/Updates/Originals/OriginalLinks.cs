@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Updates;
 

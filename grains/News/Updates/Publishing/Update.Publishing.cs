@@ -1,7 +1,7 @@
-using NetworkBackend.Calendars;
 using NetworkBackend.Centres;
+using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Updates;
 

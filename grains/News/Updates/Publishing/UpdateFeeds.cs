@@ -101,7 +101,7 @@ internal sealed partial class UpdateFeeds(
     {
         try
         {
-            await grains.Feed(feed).OnUpdateChanged(CancellationToken.None).WaitAsync(maxWaitForFeed, clock);
+            await grains.Feed(feed).WakeLongPolls(CancellationToken.None).WaitAsync(maxWaitForFeed, clock);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

@@ -1,7 +1,7 @@
 using System.Text;
-using NetworkBackend.Proceedings;
-using NetworkBackend.Shared.Exports.Markup;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Markup;
+using NetworkBackend.Formats.DocumentWriters.Passages;
+using NetworkBackend.Minutes;
 
 namespace NetworkBackend.Updates;
 
@@ -14,19 +14,19 @@ internal static class MinutesWithGroupWork
     /// Null if the source is not the minutes, if there is no group work, or if the whole is too long for an update.
     /// </summary>
     public static async Task<string?> ComposeBody(
-        IProceedingsGrain proceedings,
+        IMinutesGrain proceedings,
         Caller by,
         PartSource source,
         CancellationToken cancellation
     )
     {
-        var groupWork = source.Part == PartId.Minutes ? await proceedings.GroupWork(by, cancellation) : null;
+        var groupWork = source.Part == PartId.Minutes ? await proceedings.ListGroupWork(by, cancellation) : null;
         if (groupWork is not { Succeeded: true, Value.IsEmpty: false })
         {
             return null;
         }
 
-        if ((await proceedings.Quote(by, source.Part, source.Version, cancellation)).Value is not { } minutes)
+        if ((await proceedings.GetPartForQuoting(by, source.Part, source.Version, cancellation)).Value is not { } minutes)
         {
             return null;
         }
@@ -34,7 +34,7 @@ internal static class MinutesWithGroupWork
         var body = minutes.Text;
         foreach (var part in groupWork.Value)
         {
-            var notes = await proceedings.Quote(by, part.Id, version: null, cancellation);
+            var notes = await proceedings.GetPartForQuoting(by, part.Id, version: null, cancellation);
             if (notes.Succeeded)
             {
                 var level = part.Id.Table is null ? "##" : "###";

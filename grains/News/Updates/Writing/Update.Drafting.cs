@@ -1,7 +1,7 @@
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Minutes;
 using NetworkBackend.Networks;
-using NetworkBackend.Proceedings;
 
 namespace NetworkBackend.Updates;
 
@@ -19,7 +19,7 @@ internal sealed partial record Update
     /// <see cref="CheckPublishingScope"/> does for a mirrored post.
     /// </item>
     /// <item>A draft with a <see cref="UpdateDraft.Source"/> needs a text that the caller may quote.
-    /// <see cref="IProceedingsGrain.Quote"/> decides that.</item>
+    /// <see cref="IMinutesGrain.GetPartForQuoting"/> decides that.</item>
     /// <item>A copy needs an original that the caller can read, and that has the same owner:
     /// <see cref="CheckCanCopyOriginal"/>.</item>
     /// </list>

@@ -1,5 +1,5 @@
 using NetworkBackend.Centres;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -18,7 +18,7 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
     {
         var reader = command.By.MayReadActivities() ? command.By : Caller.Public;
         var quoted = draft.Source is { } source
-            ? await GrainFactory.Proceedings(source.Activity).Quote(reader, source.Part, source.Version, cancellation)
+            ? await GrainFactory.Minutes(source.Activity).GetPartForQuoting(reader, source.Part, source.Version, cancellation)
             : null;
         if (quoted?.Refusal is { } refusal)
         {
@@ -40,7 +40,7 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
             : await RecordAndView(command, (_, _) => filled.Refusal, AppendExtras.None, cancellation);
     }
 
-    public async Task<Outcome<UpdateView>> DraftFromMinutes(
+    public async Task<Outcome<UpdateView>> CreateDraftFromMinutes(
         Command command,
         OrganisationId owner,
         PartSource source,
@@ -50,7 +50,7 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
     {
         DeactivateSoonIfUnknown();
         var activity = await GrainFactory.Activity(source.Activity).Get(command.By, cancellation);
-        var open = await GrainFactory.NetworkQueries.OpenToNews(owner, cancellation);
+        var open = await GrainFactory.NetworkQueries.ListOpenForNews(owner, cancellation);
         UpdateContent content = new(
             Texts: [],
             Topics: [],
@@ -69,8 +69,8 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
         }
 
         var saved = await GrainFactory
-            .Proceedings(source.Activity)
-            .Write(command, source.Part, basedOn: source.Version ?? 0, text, cancellation);
+            .Minutes(source.Activity)
+            .WritePart(command, source.Part, basedOn: source.Version ?? 0, text, cancellation);
         if (!saved.Succeeded)
         {
             return saved.Refusal;
@@ -79,7 +79,7 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
         // Not the caller's token: a browser that leaves must not stop the command halfway.
         source = source with { Version = saved.Value.Part.Version };
         var whole = await MinutesWithGroupWork.ComposeBody(
-            GrainFactory.Proceedings(source.Activity),
+            GrainFactory.Minutes(source.Activity),
             command.By,
             source,
             CancellationToken.None
@@ -182,7 +182,7 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
 
         var ownContent = draft.Content;
         var original = found.Value!.Content;
-        var open = await GrainFactory.NetworkQueries.OpenToNews(draft.Owner, cancellation);
+        var open = await GrainFactory.NetworkQueries.ListOpenForNews(draft.Owner, cancellation);
         var deleted = await lookup.MissingPictures(draft.Owner, original.Pictures.Select(it => it.Id), cancellation);
         var pictures = ownContent.Pictures.IsEmpty
             ? original.Pictures.ExceptBy(deleted, it => it.Id)

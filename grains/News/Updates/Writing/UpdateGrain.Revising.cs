@@ -14,7 +14,7 @@ internal sealed partial class UpdateGrain : IUpdateRevising
     public Task<Outcome<UpdateView>> Revise(Command command, UpdateChange change, CancellationToken cancellation) =>
         OptimisticWrite.RetryWhileOutdated(() => TryRevise(command, change, post: null, cancellation));
 
-    public async Task<Outcome<ImmutableArray<RevisionSummary>>> Revisions(
+    public async Task<Outcome<ImmutableArray<RevisionSummary>>> ListRevisions(
         Caller by,
         int after,
         int limit,
@@ -33,7 +33,7 @@ internal sealed partial class UpdateGrain : IUpdateRevising
             : await history.ListRevisions(by, Math.Max(after, lastHidden), limit, cancellation);
     }
 
-    public async Task<Outcome<UpdateRevision>> Revision(Caller by, int number, CancellationToken cancellation)
+    public async Task<Outcome<UpdateRevision>> GetRevision(Caller by, int number, CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
         if (CheckVisible(await LoadViewer(by, cancellation)) is { } refusal)

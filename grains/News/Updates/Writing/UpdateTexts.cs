@@ -1,4 +1,5 @@
 using NetworkBackend.Feeds;
+using NetworkBackend.Formats.Diff;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;

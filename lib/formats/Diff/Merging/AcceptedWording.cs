@@ -1,4 +1,6 @@
-namespace NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.PlainText;
+
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Finds out whether accepted amendments still stand in one text.</summary>
 internal sealed class AcceptedWording(AmendmentMerger merger)

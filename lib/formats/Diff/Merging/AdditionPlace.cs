@@ -1,4 +1,6 @@
-namespace NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.PlainText;
+
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Where the blocks that an amendment adds belong in the current text.</summary>
 /// <param name="EarlierAdditions">What others have added at the same place. The new blocks follow it.</param>

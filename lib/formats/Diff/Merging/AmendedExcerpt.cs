@@ -1,4 +1,6 @@
-namespace NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.PlainText;
+
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>
 /// The paragraphs that an amendment changes, with one more on each side, before and after it. Work on an amendment

@@ -1,6 +1,7 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts.Merging;
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Merges amendments with one text. It compares each version that they are based on only once.</summary>
 internal sealed class AmendmentMerger(BlockText current)

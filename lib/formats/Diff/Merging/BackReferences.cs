@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts.Merging;
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Tells from a block's first sentence whether its meaning depends on the sentence before it.</summary>
 /// <remarks>No list of words is complete, so the lead is also shown each suggestion in its place.</remarks>

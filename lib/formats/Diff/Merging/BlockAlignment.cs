@@ -1,4 +1,6 @@
-namespace NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.PlainText;
+
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>A block in two versions of a text. One side has several if it was split or joined.</summary>
 internal sealed record BlockPair(BlockRange Old, BlockRange New)

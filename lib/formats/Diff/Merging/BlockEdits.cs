@@ -1,4 +1,6 @@
-namespace NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.PlainText;
+
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Collects changes to the blocks of a text, and writes the paragraphs that they affect.</summary>
 internal sealed class BlockEdits(BlockText current)

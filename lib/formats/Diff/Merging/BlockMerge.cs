@@ -1,6 +1,7 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts.Merging;
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Applies each change of an amendment where its block stands in the current text.</summary>
 internal sealed class BlockMerge

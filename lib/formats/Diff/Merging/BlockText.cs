@@ -1,8 +1,9 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Reading;
 
-namespace NetworkBackend.Shared.Texts.Merging;
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>The positions of neighbouring blocks. The end is exclusive.</summary>
 internal readonly record struct BlockRange(int Start, int End)

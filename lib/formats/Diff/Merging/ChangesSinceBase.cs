@@ -1,6 +1,7 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts.Merging;
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Shows a person what others have changed at the place of an amendment.</summary>
 internal static class ChangesSinceBase

@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts.Merging;
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>A paragraph, a heading, a table or one item of a list.</summary>
 /// <param name="Source">The text that it was read from. Its offsets refer to that, also in an edited copy.</param>

@@ -1,6 +1,7 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts.Merging;
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>A passage in which an amendment does not fit with what others have changed.</summary>
 /// <param name="ExpectedText">The text that the amendment replaces.</param>

@@ -1,6 +1,7 @@
 using System.Text;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts.Merging;
+namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Merges a paragraph by whole sentences. Words of two people in one sentence can reverse it.</summary>
 internal static class SentenceMerge

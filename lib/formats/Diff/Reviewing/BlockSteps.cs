@@ -1,7 +1,8 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.Diff.Merging;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts.Reviewing;
+namespace NetworkBackend.Formats.Diff.Reviewing;
 
 /// <summary>Divides the edit of a whole text into steps, and writes the text with any choice of them.</summary>
 internal sealed class BlockSteps

@@ -1,6 +1,7 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts.Reviewing;
+namespace NetworkBackend.Formats.Diff.Reviewing;
 
 /// <summary>The smallest part of an edit: a sentence or a block that is written, deleted or moved.</summary>
 /// <param name="removed">The words that it takes away, in Markdown.</param>

@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.Diff.Merging;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts.Reviewing;
+namespace NetworkBackend.Formats.Diff.Reviewing;
 
 /// <summary>Lists the changes of an edited text, which may be an older copy, and applies those that are chosen.</summary>
 internal sealed class ReviewedEdit

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Shared.Texts.Reviewing;
+namespace NetworkBackend.Formats.Diff.Reviewing;
 
 /// <summary>Compares two sentences by their words. Punctuation and the marks of Markdown count as words.</summary>
 internal static partial class SentenceComparison

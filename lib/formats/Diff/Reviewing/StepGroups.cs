@@ -1,7 +1,8 @@
 using NetworkBackend.Consultations;
-using static NetworkBackend.Shared.Texts.Reviewing.SentenceComparison;
+using NetworkBackend.Formats.PlainText;
+using static NetworkBackend.Formats.Diff.Reviewing.SentenceComparison;
 
-namespace NetworkBackend.Shared.Texts.Reviewing;
+namespace NetworkBackend.Formats.Diff.Reviewing;
 
 /// <summary>Finds the steps that must be chosen together, because one alone would lose or double a sentence.</summary>
 internal static class StepGroups

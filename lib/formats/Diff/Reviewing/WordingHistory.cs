@@ -1,8 +1,9 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Texts.Merging;
-using static NetworkBackend.Shared.Texts.Reviewing.SentenceComparison;
+using NetworkBackend.Formats.Diff.Merging;
+using NetworkBackend.Formats.PlainText;
+using static NetworkBackend.Formats.Diff.Reviewing.SentenceComparison;
 
-namespace NetworkBackend.Shared.Texts.Reviewing;
+namespace NetworkBackend.Formats.Diff.Reviewing;
 
 /// <summary>Knows the sentences that a text has had, and so can tell an edit from the return of an older copy.</summary>
 /// <remarks>

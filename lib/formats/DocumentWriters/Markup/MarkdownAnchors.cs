@@ -1,7 +1,7 @@
 using System.Text;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 
-namespace NetworkBackend.Shared.Exports.Markup;
+namespace NetworkBackend.Formats.DocumentWriters.Markup;
 
 /// <summary>
 /// The anchors of headings in Markdown. CommonMark defines none, so these follow the common convention of sites that

@@ -1,7 +1,7 @@
 using System.Globalization;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 
-namespace NetworkBackend.Shared.Exports.Markup;
+namespace NetworkBackend.Formats.DocumentWriters.Markup;
 
 /// <summary>Renders blocks as lines of Markdown.</summary>
 internal static class MarkdownBlocks

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace NetworkBackend.Shared.Exports.Markup;
+namespace NetworkBackend.Formats.DocumentWriters.Markup;
 
 /// <summary>
 /// Escapes text for Markdown. Characters without a special meaning at their position stay unescaped, so that the result

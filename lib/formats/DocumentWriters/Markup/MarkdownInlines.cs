@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using NetworkBackend.Html;
 using NetworkBackend.Html.Footnotes;
-using NetworkBackend.Shared.Exports.Passages;
 
-namespace NetworkBackend.Shared.Exports.Markup;
+namespace NetworkBackend.Formats.DocumentWriters.Markup;
 
 /// <summary>Renders inline content as Markdown.</summary>
 internal static partial class MarkdownInlines

@@ -1,6 +1,6 @@
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 
-namespace NetworkBackend.Shared.Exports.Markup;
+namespace NetworkBackend.Formats.DocumentWriters.Markup;
 
 /// <summary>Removes emphasis from inline content. Links and code stay.</summary>
 internal static class PlainInlines

@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.Exports.Office;
+namespace NetworkBackend.Formats.DocumentWriters.Office;
 
 /// <summary>
 /// The position of a block: its indentation, and the quotations and lists around it. Distances are in twentieths of a

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace NetworkBackend.Shared.Exports.Office;
+namespace NetworkBackend.Formats.DocumentWriters.Office;
 
 /// <summary>
 /// Rewrites a package so that its bytes depend on its content only: entries are sorted by name after the list of

@@ -1,9 +1,9 @@
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Wordprocessing;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using Paragraph = DocumentFormat.OpenXml.Wordprocessing.Paragraph;
 
-namespace NetworkBackend.Shared.Exports.Office;
+namespace NetworkBackend.Formats.DocumentWriters.Office;
 
 /// <summary>
 /// The table of contents: a field that word processors can update, with its entries already filled in. It has no page

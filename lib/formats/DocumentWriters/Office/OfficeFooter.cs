@@ -1,7 +1,7 @@
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Wordprocessing;
 
-namespace NetworkBackend.Shared.Exports.Office;
+namespace NetworkBackend.Formats.DocumentWriters.Office;
 
 /// <summary>The page size, and a footer with the page number and the number of pages.</summary>
 internal static class OfficeFooter

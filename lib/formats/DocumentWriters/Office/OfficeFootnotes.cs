@@ -1,10 +1,10 @@
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using Paragraph = DocumentFormat.OpenXml.Wordprocessing.Paragraph;
 
-namespace NetworkBackend.Shared.Exports.Office;
+namespace NetworkBackend.Formats.DocumentWriters.Office;
 
 /// <summary>The footnotes of a document, which the word processor numbers (ECMA-376 part 1, section 17.11).</summary>
 internal sealed class OfficeFootnotes

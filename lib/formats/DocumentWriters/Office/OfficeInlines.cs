@@ -1,8 +1,8 @@
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Wordprocessing;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 
-namespace NetworkBackend.Shared.Exports.Office;
+namespace NetworkBackend.Formats.DocumentWriters.Office;
 
 /// <summary>Renders inline content as runs. Emphasis becomes properties of each run.</summary>
 internal sealed class OfficeInlines(OfficeLinks links, OfficeFootnotes footnotes)

@@ -1,7 +1,7 @@
 using System.Globalization;
 using DocumentFormat.OpenXml.Packaging;
 
-namespace NetworkBackend.Shared.Exports.Office;
+namespace NetworkBackend.Formats.DocumentWriters.Office;
 
 /// <summary>The external links of a document's part, one relationship for each URL, numbered in order.</summary>
 internal sealed class OfficeLinks(OpenXmlPart part)

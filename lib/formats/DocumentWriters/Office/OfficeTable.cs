@@ -1,10 +1,10 @@
 using System.Globalization;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Wordprocessing;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using Paragraph = DocumentFormat.OpenXml.Wordprocessing.Paragraph;
 
-namespace NetworkBackend.Shared.Exports.Office;
+namespace NetworkBackend.Formats.DocumentWriters.Office;
 
 /// <summary>Renders a table. Its header repeats on each page, and short rows do not break across pages.</summary>
 internal sealed class OfficeTable(OfficeInlines inlines)

@@ -1,8 +1,8 @@
 using System.Globalization;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using NetworkBackend.Html;
-using NetworkBackend.Shared.Exports.Passages;
 
-namespace NetworkBackend.Shared.Exports.Pages;
+namespace NetworkBackend.Formats.DocumentWriters.Pages;
 
 /// <summary>Renders blocks as HTML.</summary>
 internal sealed class HtmlBlocks(SanitizedHtmlWriter writer)

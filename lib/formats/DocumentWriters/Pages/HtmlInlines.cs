@@ -1,8 +1,8 @@
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using NetworkBackend.Html;
 using NetworkBackend.Html.Footnotes;
-using NetworkBackend.Shared.Exports.Passages;
 
-namespace NetworkBackend.Shared.Exports.Pages;
+namespace NetworkBackend.Formats.DocumentWriters.Pages;
 
 /// <summary>Renders inline content as HTML.</summary>
 internal sealed class HtmlInlines(SanitizedHtmlWriter writer)

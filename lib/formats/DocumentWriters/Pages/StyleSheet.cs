@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.Exports.Pages;
+namespace NetworkBackend.Formats.DocumentWriters.Pages;
 
 /// <summary>
 /// The style sheet of an exported page, for screen and print. Text has a contrast of at least 7:1. In print, links show

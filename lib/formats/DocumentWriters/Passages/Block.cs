@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.Exports.Passages;
+namespace NetworkBackend.Formats.DocumentWriters.Passages;
 
 /// <summary>A block of a text, independent of the file format.</summary>
 internal abstract record Block;

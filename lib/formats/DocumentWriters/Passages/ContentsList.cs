@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.Exports.Passages;
+namespace NetworkBackend.Formats.DocumentWriters.Passages;
 
 /// <summary>Creates the nested list of a table of contents.</summary>
 internal static class ContentsList

@@ -1,7 +1,7 @@
 using AngleSharp.Dom;
 using NetworkBackend.Html.Footnotes;
 
-namespace NetworkBackend.Shared.Exports.Passages;
+namespace NetworkBackend.Formats.DocumentWriters.Passages;
 
 /// <summary>Converts HTML nodes to inline content.</summary>
 internal static class InlineConverter

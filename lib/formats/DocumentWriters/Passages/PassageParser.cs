@@ -2,7 +2,7 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using NetworkBackend.Html.Footnotes;
 
-namespace NetworkBackend.Shared.Exports.Passages;
+namespace NetworkBackend.Formats.DocumentWriters.Passages;
 
 /// <summary>
 /// Parses Markdown written by users into blocks, with only the elements that are allowed on any page.

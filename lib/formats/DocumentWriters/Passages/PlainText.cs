@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using NetworkBackend.Html.Reading;
 
-namespace NetworkBackend.Shared.Exports.Passages;
+namespace NetworkBackend.Formats.DocumentWriters.Passages;
 
 /// <summary>Converts input to plain text.</summary>
 internal static class PlainText

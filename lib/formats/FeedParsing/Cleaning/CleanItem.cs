@@ -1,6 +1,6 @@
 using NetworkBackend.Updates;
 
-namespace NetworkBackend.Sources.Cleaning;
+namespace NetworkBackend.Formats.FeedParsing.Cleaning;
 
 /// <summary>An item that is safe to display: without scripts, trackers and additions of programs.</summary>
 /// <param name="Id">The id in the feed.</param>

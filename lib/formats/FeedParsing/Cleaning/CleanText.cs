@@ -1,11 +1,11 @@
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
+using NetworkBackend.Formats.FeedParsing.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading.Markup;
+using NetworkBackend.Formats.FeedParsing.Recognising;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Sources.Reading;
-using NetworkBackend.Sources.Reading.Markup;
-using NetworkBackend.Sources.Recognising;
 
-namespace NetworkBackend.Sources.Cleaning;
+namespace NetworkBackend.Formats.FeedParsing.Cleaning;
 
 /// <summary>A cleaned text.</summary>
 /// <param name="Markdown">The text for display.</param>

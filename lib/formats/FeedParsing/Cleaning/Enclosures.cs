@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
+using NetworkBackend.Formats.FeedParsing.Reading;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Sources.Reading;
 
-namespace NetworkBackend.Sources.Cleaning;
+namespace NetworkBackend.Formats.FeedParsing.Cleaning;
 
 /// <summary>Keeps the files and players of an item, which a text cannot contain, as links.</summary>
 internal static partial class Enclosures

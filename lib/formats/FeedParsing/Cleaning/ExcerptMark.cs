@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace NetworkBackend.Sources.Cleaning;
+namespace NetworkBackend.Formats.FeedParsing.Cleaning;
 
 /// <summary>The "[…]" that tells readers that an imported text goes on at its source.</summary>
 internal static partial class ExcerptMark

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using NetworkBackend.Html.Converting;
 
-namespace NetworkBackend.Sources.Cleaning;
+namespace NetworkBackend.Formats.FeedParsing.Cleaning;
 
 /// <summary>
 /// Removes text that programs add to items. People write about these programs, too, so it is only removed at the very

@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.FeedParsing.Reading;
+using NetworkBackend.Formats.FeedParsing.Recognising;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Sources.Reading;
-using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Updates;
 
-namespace NetworkBackend.Sources.Cleaning;
+namespace NetworkBackend.Formats.FeedParsing.Cleaning;
 
 /// <summary>Converts the items of a feed to safe texts. Pure; never throws.</summary>
 internal static partial class FeedCleaner

@@ -3,7 +3,7 @@ using AngleSharp.Html.Parser;
 using NetworkBackend.Html.Converting;
 using NetworkBackend.Updates;
 
-namespace NetworkBackend.Sources.Cleaning;
+namespace NetworkBackend.Formats.FeedParsing.Cleaning;
 
 /// <summary>A picture in HTML.</summary>
 /// <param name="Alt">Its alternative text; null if that says nothing.</param>

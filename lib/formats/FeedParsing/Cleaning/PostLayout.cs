@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
-using NetworkBackend.Sources.Recognising;
+using NetworkBackend.Formats.FeedParsing.Recognising;
 
-namespace NetworkBackend.Sources.Cleaning;
+namespace NetworkBackend.Formats.FeedParsing.Cleaning;
 
 /// <summary>Arranges the HTML of a post for a page that shows its title above the text, and its photos below.</summary>
 /// <param name="Title">The title that its author gave it; null if it has none.</param>

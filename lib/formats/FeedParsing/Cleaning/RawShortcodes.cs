@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace NetworkBackend.Sources.Cleaning;
+namespace NetworkBackend.Formats.FeedParsing.Cleaning;
 
 /// <summary>Finds shortcodes that WordPress has not rendered, such as <c>[vc_row]</c>.</summary>
 /// <remarks>

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 
-namespace NetworkBackend.Sources.Cleaning;
+namespace NetworkBackend.Formats.FeedParsing.Cleaning;
 
 /// <summary>What Facebook writes instead of a shared post that is not public. The sharer's words precede it.</summary>
 internal static partial class UnavailableContentNotice

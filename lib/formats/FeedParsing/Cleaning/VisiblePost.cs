@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
+using NetworkBackend.Formats.FeedParsing.Reading;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Sources.Reading;
 
-namespace NetworkBackend.Sources.Cleaning;
+namespace NetworkBackend.Formats.FeedParsing.Cleaning;
 
 /// <summary>
 /// Takes out of a post what its website hides, or can stop showing without changing the post. This comes before all

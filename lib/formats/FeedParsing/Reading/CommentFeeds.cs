@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace NetworkBackend.Sources.Reading;
+namespace NetworkBackend.Formats.FeedParsing.Reading;
 
 /// <summary>Recognises feeds of readers' comments. WordPress has one for the site, and one for each post.</summary>
 internal static partial class CommentFeeds

@@ -1,4 +1,4 @@
-namespace NetworkBackend.Sources.Reading;
+namespace NetworkBackend.Formats.FeedParsing.Reading;
 
 /// <summary>An item of a feed. Its URLs are absolute, with http or https. Its HTML is not safe.</summary>
 internal sealed record FeedItem

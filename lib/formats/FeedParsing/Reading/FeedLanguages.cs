@@ -1,4 +1,4 @@
-namespace NetworkBackend.Sources.Reading;
+namespace NetworkBackend.Formats.FeedParsing.Reading;
 
 /// <summary>Reduces the language tags of feeds (RFC 5646) to the languages of updates.</summary>
 internal static class FeedLanguages

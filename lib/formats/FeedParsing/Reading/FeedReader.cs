@@ -1,8 +1,8 @@
-using NetworkBackend.Sources.Reading.Characters;
-using NetworkBackend.Sources.Reading.Formats;
-using NetworkBackend.Sources.Reading.Markup;
+using NetworkBackend.Formats.FeedParsing.Reading.Characters;
+using NetworkBackend.Formats.FeedParsing.Reading.Formats;
+using NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
-namespace NetworkBackend.Sources.Reading;
+namespace NetworkBackend.Formats.FeedParsing.Reading;
 
 /// <summary>
 /// Parses feeds: RSS 0.9x to 2.0, RDF, Atom 0.3 and 1.0, JSON Feed 1.0 and 1.1. The content decides about the format,

@@ -1,6 +1,6 @@
 using NetworkBackend.Html.Converting;
 
-namespace NetworkBackend.Sources.Reading;
+namespace NetworkBackend.Formats.FeedParsing.Reading;
 
 /// <summary>Resolves URLs in feeds, and accepts only http and https.</summary>
 internal static class FeedUrls

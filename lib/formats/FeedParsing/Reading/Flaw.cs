@@ -1,4 +1,4 @@
-namespace NetworkBackend.Sources.Reading;
+namespace NetworkBackend.Formats.FeedParsing.Reading;
 
 /// <summary>A flaw of a feed, and how it was handled.</summary>
 /// <param name="Code">One of <see cref="FlawCodes"/>.</param>

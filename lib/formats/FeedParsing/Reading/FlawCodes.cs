@@ -1,4 +1,4 @@
-namespace NetworkBackend.Sources.Reading;
+namespace NetworkBackend.Formats.FeedParsing.Reading;
 
 /// <summary>The flaws that feeds can have. The codes are public.</summary>
 internal static class FlawCodes

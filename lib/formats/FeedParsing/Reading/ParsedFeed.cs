@@ -1,4 +1,4 @@
-namespace NetworkBackend.Sources.Reading;
+namespace NetworkBackend.Formats.FeedParsing.Reading;
 
 /// <summary>The format of a source's document.</summary>
 internal enum SourceFormat

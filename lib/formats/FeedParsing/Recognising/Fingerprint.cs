@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Html;
 
-namespace NetworkBackend.Sources.Recognising;
+namespace NetworkBackend.Formats.FeedParsing.Recognising;
 
 /// <summary>Reduces texts to what matters for comparisons.</summary>
 internal static partial class Fingerprint

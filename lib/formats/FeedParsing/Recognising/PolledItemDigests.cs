@@ -1,9 +1,10 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Sources.Cleaning;
-using NetworkBackend.Sources.Reading;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Reading;
+using NetworkBackend.Formats.PlainText;
 
-namespace NetworkBackend.Sources.Recognising;
+namespace NetworkBackend.Formats.FeedParsing.Recognising;
 
 /// <summary>
 /// Stores two digests for each item of the last poll, by its first key: one of the original item, one of its text. An

@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.PersonalData.Names;
+namespace NetworkBackend.Formats.PersonalDataDetector.Names;
 
 /// <summary>The health-related words of a sentence, searched once for all names in it.</summary>
 /// <param name="known">The canonical form of the whole sentence.</param>

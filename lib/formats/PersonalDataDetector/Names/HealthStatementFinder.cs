@@ -1,7 +1,8 @@
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.PersonalData;
-using NetworkBackend.Shared.Texts;
 
-namespace NetworkBackend.Shared.PersonalData.Names;
+namespace NetworkBackend.Formats.PersonalDataDetector.Names;
 
 /// <summary>A statement about a person's health.</summary>
 /// <param name="WholeStatementFinding">

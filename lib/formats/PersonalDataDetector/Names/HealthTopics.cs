@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace NetworkBackend.Shared.PersonalData.Names;
+namespace NetworkBackend.Formats.PersonalDataDetector.Names;
 
 /// <summary>
 /// Tells what a news item is about from what it says of a person. Centres announce talks about psychosis and courses

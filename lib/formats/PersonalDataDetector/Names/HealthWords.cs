@@ -1,6 +1,6 @@
 using System.Buffers;
 
-namespace NetworkBackend.Shared.PersonalData.Names;
+namespace NetworkBackend.Formats.PersonalDataDetector.Names;
 
 /// <summary>Health-related words in Bokmål and Nynorsk.</summary>
 internal static class HealthWords

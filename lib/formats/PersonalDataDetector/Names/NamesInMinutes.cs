@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.PersonalData;
 
-namespace NetworkBackend.Shared.PersonalData.Names;
+namespace NetworkBackend.Formats.PersonalDataDetector.Names;
 
 /// <summary>Finds who minutes name: full names, known first names, and every entry of a list of those present.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.PersonalData.Names;
+namespace NetworkBackend.Formats.PersonalDataDetector.Names;
 
 /// <summary>A person's name within a sentence.</summary>
 /// <param name="HasTitleOrOffice">

@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.PersonalData.Names;
+namespace NetworkBackend.Formats.PersonalDataDetector.Names;
 
 /// <summary>
 /// Finds names in a sentence by their capital letters: a common given name, alone or followed by more names, or two or

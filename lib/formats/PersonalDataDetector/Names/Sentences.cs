@@ -1,6 +1,6 @@
 using System.Buffers;
 
-namespace NetworkBackend.Shared.PersonalData.Names;
+namespace NetworkBackend.Formats.PersonalDataDetector.Names;
 
 /// <summary>Splits a text into sentences, headings and list items, and these into words.</summary>
 internal static class Sentences

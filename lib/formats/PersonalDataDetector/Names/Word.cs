@@ -1,4 +1,4 @@
-namespace NetworkBackend.Shared.PersonalData.Names;
+namespace NetworkBackend.Formats.PersonalDataDetector.Names;
 
 /// <summary>A word and its position in the text.</summary>
 internal readonly record struct Word(int From, int To, string Text)

@@ -25,14 +25,14 @@ public class AskingAboutOthers
         CountedReads reads = new();
         await using var silo = await SiloHost.Start(database, with: reads.StandBefore);
         var activity = await Begin(silo);
-        var hers = (await activity.Register(new(Person(1), "register", ""), SeatRequest(), none)).Value!.Id;
+        var hers = (await activity.RegisterParticipant(new(Person(1), "register", ""), SeatRequest(), none)).Value!.Id;
         RegistrationId nobodys = new($"reg-{new string('a', 32)}");
 
         Task<string[]> Asked(RegistrationId which) =>
             reads.During(async () =>
                 Assert.Equal(
                     "registration.not_found",
-                    (await activity.Registration(Person(2), which, none)).Refusal?.Code
+                    (await activity.GetRegistration(Person(2), which, none)).Refusal?.Code
                 )
             );
         Assert.Equal(await Asked(nobodys), await Asked(hers));
@@ -55,14 +55,14 @@ public class AskingAboutOthers
                 .Succeeds();
         }
 
-        await activity.Register(new(Person(1), "register", ""), SeatRequest(), none).Succeeds();
+        await activity.RegisterParticipant(new(Person(1), "register", ""), SeatRequest(), none).Succeeds();
 
         Task<string[]> Asked(int person) =>
             reads.During(async () =>
                 Assert.Equal(
                     "registration.for_others",
                     (
-                        await activity.Register(
+                        await activity.RegisterParticipant(
                             new(Person(2), $"ask-{person}", ""),
                             SeatRequest() with
                             {

@@ -60,7 +60,7 @@ public class ComingAtOnce
                     .Range(0, 8)
                     .Select(i =>
                         silo.Grains.Activity(id)
-                            .Register(new(Person(person, Kbt), $"{person}-{i}", ""), SeatRequest(), none)
+                            .RegisterParticipant(new(Person(person, Kbt), $"{person}-{i}", ""), SeatRequest(), none)
                     )
             );
             Assert.Single(outcomes, it => it.Succeeded);
@@ -121,7 +121,7 @@ public class ComingAtOnce
                     (AttendanceMode)random.Next(2),
                     none
                 ),
-                _ => await activity.Register(
+                _ => await activity.RegisterParticipant(
                     As(by = Person((caller * commands) + i, Kbt)),
                     SeatRequest((AttendanceMode)random.Next(2), random.Next(6) == 0 ? random.Next(1, 5) : 1),
                     none

@@ -25,7 +25,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
         var announcement = await Announcement(id);
         Assert.Contains("Sykdom", announcement.Content.Texts[0].Body, StringComparison.Ordinal);
         Assert.Empty(
-            (await Grains.Update(announcement.Id).Revision(Caller.System, announcement.Revision - 1, default))
+            (await Grains.Update(announcement.Id).GetRevision(Caller.System, announcement.Revision - 1, default))
                 .Value!
                 .Content
                 .Texts
@@ -105,18 +105,18 @@ public class CorrectingAnActivity(RunningGateway gateway)
         Command command = new(old, gateway.UniqueName("old"), "");
         Refusal?[] refusals =
         [
-            (await activity.VisibleRegistrations(old, null, null, 9, default)).Refusal,
-            (await activity.Registrations(old, null, null, 9, default)).Refusal,
-            (await activity.Registration(old, registrationId, default)).Refusal,
+            (await activity.ListVisibleRegistrations(old, null, null, 9, default)).Refusal,
+            (await activity.ListRegistrations(old, null, null, 9, default)).Refusal,
+            (await activity.GetRegistration(old, registrationId, default)).Refusal,
             (
-                await activity.IssueCertificate(
+                await activity.GetCertificate(
                     old,
                     new CertificateQuery(registrationId, ActivityFileFormat.Docx),
                     default
                 )
             ).Refusal,
-            (await activity.ShowPrivateLink(command, registrationId, default)).Refusal,
-            (await activity.MakeDoorLink(command, default)).Refusal,
+            (await activity.RevealPrivateLink(command, registrationId, default)).Refusal,
+            (await activity.CreateCheckInLink(command, default)).Refusal,
         ];
         Assert.All(refusals, it => Assert.Equal("auth.sign_in_again", it?.Code));
         await activity.Get(old, default).Succeeds();

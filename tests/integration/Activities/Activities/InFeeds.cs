@@ -73,7 +73,7 @@ public class InFeeds
         await There(silo).OpenRegistration(Does(Kbt), null, none).Succeeds();
         for (var person = 1; person <= 3; person++)
         {
-            await There(silo).Register(new(Person(person), $"come-{person}", ""), SeatRequest(), none).Succeeds();
+            await There(silo).RegisterParticipant(new(Person(person), $"come-{person}", ""), SeatRequest(), none).Succeeds();
         }
 
         Assert.Equal(2, (await Update(silo)).Revision);
@@ -271,12 +271,12 @@ public class InFeeds
         await using var silo = await SiloHost.Start(database);
         await silo
             .Grains.Network(network)
-            .Put(ByOperator(), new(NetworkKind.Regional, "Hverdag", [], null, null), none)
+            .SaveProfile(ByOperator(), new(NetworkKind.Regional, "Hverdag", [], null, null), none)
             .Succeeds();
         await Centres(silo);
         if (isMember)
         {
-            await silo.Grains.Membership(network, Sagatun).Invite(ByOperator(), "member", none).Succeeds();
+            await silo.Grains.Membership(network, Sagatun).InviteOrganisation(ByOperator(), "member", none).Succeeds();
             await silo.Grains.Membership(network, Sagatun).Accept(ByOperator(), null, none).Succeeds();
         }
 
@@ -311,7 +311,7 @@ public class InFeeds
     }
 
     private static async Task<int> Times(SiloHost silo, FeedId feed) =>
-        (await silo.Grains.FeedQueries.Page(feed, long.MaxValue, 100, none)).Count(it => it.Update == told);
+        (await silo.Grains.FeedQueries.ListEntries(feed, long.MaxValue, 100, none)).Count(it => it.Update == told);
 
     /// <summary>Confirmed by sagatun with kbt; varres has not answered and bikuben has declined.</summary>
     private static async Task Arranged(SiloHost silo, NewActivity activity, bool byOperator = false)
@@ -336,7 +336,7 @@ public class InFeeds
         {
             await silo
                 .Grains.Centre(centre)
-                .Put(
+                .SaveProfile(
                     new(Caller.System, $"centre-{centre}", ""),
                     new(CentreKind.Regional, $"Senteret {centre}", null, null, null, null, [], [], null),
                     none

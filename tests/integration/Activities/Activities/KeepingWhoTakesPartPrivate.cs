@@ -32,7 +32,7 @@ public class KeepingWhoTakesPartPrivate
         await using var database = await DemoDatabase.Create(kind);
         await using var silo = await Begin(database);
         var activity = silo.Grains.Activity(id);
-        var hers = (await activity.Register(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
+        var hers = (await activity.RegisterParticipant(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
         await activity.ChooseAttendanceMode(new(kari, "choose", "c"), hers, AttendanceMode.Digital, none).Succeeds();
         await activity
             .CancelRegistration(new(kari, "cancel", "c"), new RegistrationCancellation(hers), none)
@@ -48,13 +48,13 @@ public class KeepingWhoTakesPartPrivate
         await using var database = await DemoDatabase.Create(kind);
         await using var silo = await Begin(database);
         var activity = silo.Grains.Activity(id);
-        var hers = (await activity.Register(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
+        var hers = (await activity.RegisterParticipant(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
         RegistrationId nobodys = new("reg-nnnnnnnnnnnn");
         foreach (var by in new[] { per, Caller.Public, Editor(Bikuben), Reader(Sagatun) })
         {
             Assert.Equal(
-                (await activity.Registration(by, nobodys, none)).Refusal,
-                (await activity.Registration(by, hers, none)).Refusal
+                (await activity.GetRegistration(by, nobodys, none)).Refusal,
+                (await activity.GetRegistration(by, hers, none)).Refusal
             );
             Assert.Equal(
                 (await activity.ListRegistrationNotices(by, nobodys, 0, 10, none)).Refusal,
@@ -73,14 +73,14 @@ public class KeepingWhoTakesPartPrivate
                 ).Refusal
             );
             var reason = by == Reader(Sagatun) ? "role.editor_required" : "registration.not_organiser";
-            Assert.Equal(reason, (await activity.Registrations(by, null, null, 10, none)).Refusal?.Code);
+            Assert.Equal(reason, (await activity.ListRegistrations(by, null, null, 10, none)).Refusal?.Code);
         }
 
         Assert.Equal(
             kari.Person,
-            Assert.Single((await activity.Registrations(Editor(Sagatun), null, null, 10, none)).Value).Person
+            Assert.Single((await activity.ListRegistrations(Editor(Sagatun), null, null, 10, none)).Value).Person
         );
-        Assert.Null((await activity.Registration(kari, hers, none)).Value!.Person);
+        Assert.Null((await activity.GetRegistration(kari, hers, none)).Value!.Person);
     }
 
     [Theory, OnDatabases, Trait("Size", "rest")]
@@ -91,7 +91,7 @@ public class KeepingWhoTakesPartPrivate
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Begin(silo);
         var activity = silo.Grains.Activity(id);
-        await activity.Register(new(kari, "register", "r"), SeatRequest(), none).Succeeds();
+        await activity.RegisterParticipant(new(kari, "register", "r"), SeatRequest(), none).Succeeds();
 
         clock.Now = Ends.AddDays(SeatRules.Usual.RetentionDays).AddSeconds(-30);
         await activity.RunDueWork(none);
@@ -121,7 +121,7 @@ public class KeepingWhoTakesPartPrivate
             var link = PrivateLink.Of(signedUp.PrivateCode!);
             Assert.Equal(
                 "Bruker rullestol",
-                Assert.Single((await activity.OwnRegistrations(link, none)).Value).Details?.Note
+                Assert.Single((await activity.ListOwnRegistrations(link, none)).Value).Details?.Note
             );
 
             await activity
@@ -130,7 +130,7 @@ public class KeepingWhoTakesPartPrivate
             Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "rullestol"));
             Assert.Equal(
                 "Eva Sykmeldt",
-                Assert.Single((await activity.Registrations(Editor(Sagatun), null, null, 10, none)).Value).Details?.Name
+                Assert.Single((await activity.ListRegistrations(Editor(Sagatun), null, null, 10, none)).Value).Details?.Name
             );
         }
 
@@ -140,7 +140,7 @@ public class KeepingWhoTakesPartPrivate
         Assert.Empty(await EveryTable.FindContaining(later.Get<IDatabase>(), "Sykmeldt"));
         Assert.Null(
             Assert
-                .Single((await later.Grains.Activity(id).Registrations(Editor(Sagatun), null, null, 10, none)).Value)
+                .Single((await later.Grains.Activity(id).ListRegistrations(Editor(Sagatun), null, null, 10, none)).Value)
                 .Details
         );
     }
@@ -167,13 +167,13 @@ public class KeepingWhoTakesPartPrivate
         await activity.SignUp(new(Caller.Public, "after", "s"), Somebody("ola"), none).Succeeds();
 
         async Task<RegistrantDetails?[]> Seen(OrganisationId by) =>
-            [.. (await activity.Registrations(Editor(by), null, null, 10, none)).Value.Select(it => it.Details)];
+            [.. (await activity.ListRegistrations(Editor(by), null, null, 10, none)).Value.Select(it => it.Details)];
         Assert.Equal(["eva", "ola"], (await Seen(Sagatun)).Select(it => it?.Name));
         Assert.Equal([null, "Allergi"], (await Seen(Kbt)).Select(it => it?.Note));
-        var eva = (await activity.Registrations(Editor(Kbt), null, null, 1, none)).Value[0];
+        var eva = (await activity.ListRegistrations(Editor(Kbt), null, null, 1, none)).Value[0];
         Assert.Equal(
             (true, null, null),
-            (eva.IsFromBefore, eva.Details, (await activity.Registration(Editor(Kbt), eva.Id, none)).Value!.Details)
+            (eva.IsFromBefore, eva.Details, (await activity.GetRegistration(Editor(Kbt), eva.Id, none)).Value!.Details)
         );
         RegistrantDetails other = new("x", null, null, null, null);
         Assert.Equal(
@@ -200,14 +200,14 @@ public class KeepingWhoTakesPartPrivate
         await using var silo = await Begin(database);
         var (activity, person) = (silo.Grains.Activity(id), silo.Grains.Person(kari.Person!.Value));
         await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
-        var hers = (await activity.Register(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
-        var his = (await activity.Register(new(per, "register-2", "r"), SeatRequest(), none)).Value!.Id;
+        var hers = (await activity.RegisterParticipant(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
+        var his = (await activity.RegisterParticipant(new(per, "register-2", "r"), SeatRequest(), none)).Value!.Id;
         await person.Erase(new(kari, "erase", "e"), none).Succeeds();
 
         await activity.RunDueWork(none);
         await activity.RunDueWork(none);
 
-        var seats = (await activity.Registrations(Editor(Sagatun), null, null, 10, none)).Value.ToDictionary(
+        var seats = (await activity.ListRegistrations(Editor(Sagatun), null, null, 10, none)).Value.ToDictionary(
             it => it.Id,
             it => it.State
         );
@@ -222,16 +222,16 @@ public class KeepingWhoTakesPartPrivate
         await using var silo = await Begin(database);
         var person = silo.Grains.Person(kari.Person!.Value);
         await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
-        var hers = (await silo.Grains.Activity(id).Register(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
+        var hers = (await silo.Grains.Activity(id).RegisterParticipant(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
         Assert.Equal(
             new PersonRegistration(id, hers, Bikuben),
-            Assert.Single((await person.Export(kari, long.MaxValue, 10, none)).Value!.Registrations)
+            Assert.Single((await person.GetDataExport(kari, long.MaxValue, 10, none)).Value!.Registrations)
         );
 
         await person.Erase(new(kari, "erase", "e"), none).Succeeds();
         Assert.Null(
             Assert
-                .Single((await silo.Grains.Activity(id).Registrations(Editor(Sagatun), null, null, 10, none)).Value)
+                .Single((await silo.Grains.Activity(id).ListRegistrations(Editor(Sagatun), null, null, 10, none)).Value)
                 .Person
         );
         Assert.DoesNotContain(

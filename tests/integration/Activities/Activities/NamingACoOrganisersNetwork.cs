@@ -18,7 +18,7 @@ public class NamingACoOrganisersNetwork(RunningGateway gateway)
         var profile = new { kind = "regional", name = network };
         await leader.Put($"/v1/networks/{network}", profile, ("If-None-Match", "*")).IsStatus(201);
         var membership = gateway.Services.GetRequiredService<IGrainFactory>().Membership(new(network), new(member));
-        await membership.Invite(new(Caller.System, $"{network}:invite", ""), "member", default);
+        await membership.InviteOrganisation(new(Caller.System, $"{network}:invite", ""), "member", default);
         await membership.Accept(new(Caller.System, $"{network}:accept", ""), null, default).Succeeds();
         var created = await gateway.Operator.Post(
             "/v1/activities",

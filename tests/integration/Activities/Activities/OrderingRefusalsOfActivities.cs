@@ -2,8 +2,8 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Evaluations;
+using NetworkBackend.Minutes;
 using NetworkBackend.Offerings;
-using NetworkBackend.Proceedings;
 using NetworkBackend.Weekly;
 using static NetworkBackend.Tests.Activities.Example;
 
@@ -103,7 +103,7 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
         await Refused("activity.no_reason", Reshape(move with { Reason = "" }));
         await Refused("activity.no_such_house", Reshape(move));
 
-        Task<Outcome<ShapeOutcome>> Reshape(ShapeChange change) =>
+        Task<Outcome<ScheduleChangeResult>> Reshape(ScheduleChange change) =>
             Activity.ChangeFormatScheduleOrCancel(ByEditor(), basedOn: null, change, isDryRun: false, default);
     }
 
@@ -133,29 +133,29 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
     {
         await Accepted(Activity.Propose(ByEditor(), Plan(inDays: -1) with { Then = ActivityStep.Confirm }, default));
         var evaluation = Grains.Evaluation(_id);
-        var codes = await evaluation.HandOutCodes(ByEditor(), 1, default);
+        var codes = await evaluation.OpenAndCreateCodes(ByEditor(), 1, default);
         EvaluationAnswer wordy = new("best", Value: null, tooLong);
 
-        await Refused("evaluation.not_participant", evaluation.Answer(ByReader(), code: null, [wordy, wordy], default));
-        await Refused("evaluation.code", evaluation.Answer(ByReader(), "wrong", [wordy, wordy], default));
-        await Refused("evaluation.answers", evaluation.Answer(ByReader(), codes.Value[0], [wordy, wordy], default));
-        await Refused("text.too_long", evaluation.Answer(ByReader(), codes.Value[0], [wordy], default));
+        await Refused("evaluation.not_participant", evaluation.SubmitAnswers(ByReader(), code: null, [wordy, wordy], default));
+        await Refused("evaluation.code", evaluation.SubmitAnswers(ByReader(), "wrong", [wordy, wordy], default));
+        await Refused("evaluation.answers", evaluation.SubmitAnswers(ByReader(), codes.Value[0], [wordy, wordy], default));
+        await Refused("text.too_long", evaluation.SubmitAnswers(ByReader(), codes.Value[0], [wordy], default));
     }
 
     [Fact]
     public async Task a_long_reason_is_refused_even_if_the_minutes_have_nothing_to_erase()
     {
         await Accepted(Activity.Propose(ByEditor(), Plan(), default));
-        var proceedings = Grains.Proceedings(_id);
-        await Accepted(proceedings.Write(ByEditor(), PartId.Minutes, 0, new("Referat", "Alle kom."), default));
+        var proceedings = Grains.Minutes(_id);
+        await Accepted(proceedings.WritePart(ByEditor(), PartId.Minutes, 0, new("Referat", "Alle kom."), default));
 
         await Refused(
             "proceedings.text_still_stands",
-            proceedings.Redact(ByEditor(), new(PartId.Minutes, 1, tooLong), default)
+            proceedings.RedactPart(ByEditor(), new(PartId.Minutes, 1, tooLong), default)
         );
         await Refused(
             "text.too_long",
-            proceedings.Redact(ByEditor(), new(PartId.Minutes, Version: null, tooLong), default)
+            proceedings.RedactPart(ByEditor(), new(PartId.Minutes, Version: null, tooLong), default)
         );
     }
 
@@ -178,12 +178,12 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
     {
         var wordy = group with { FirstTime = tooLong };
         await Accepted(Create(ByEditor(), group));
-        await Refused("text.too_long", Offering.Change(ByEditor(), wordy, default));
-        await Refused("text.too_long", Offering.ChangeAndPublish(ByEditor(), wordy, default));
+        await Refused("text.too_long", Offering.Edit(ByEditor(), wordy, default));
+        await Refused("text.too_long", Offering.EditAndPublish(ByEditor(), wordy, default));
         await Refused("offering.not_ended", Offering.Redact(ByEditor(), tooLong, default));
 
-        await Accepted(Offering.Move(ByEditor(), OfferingState.Ended, default));
-        await Refused("offering.ended", Offering.Change(ByEditor(), wordy, default));
+        await Accepted(Offering.SetState(ByEditor(), OfferingState.Ended, default));
+        await Refused("offering.ended", Offering.Edit(ByEditor(), wordy, default));
         await Refused("text.too_long", Offering.Correct(ByEditor(), wordy, default));
         await Refused("text.too_long", Offering.Redact(ByEditor(), tooLong, default));
     }

@@ -112,7 +112,7 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         Assert.Equal(1, await Taken(there));
 
         // Their private link still works, and whoever signs off there stays away.
-        var own = (await Grain(gateway, there).OwnRegistrations(link, default)).Value;
+        var own = (await Grain(gateway, there).ListOwnRegistrations(link, default)).Value;
         Assert.Equal((first, "Allergisk"), (own.Single().Id, own.Single().Details!.Note));
         await Grain(gateway, there)
             .CancelRegistration(

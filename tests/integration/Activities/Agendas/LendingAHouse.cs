@@ -1,6 +1,6 @@
 using System.Text;
-using NetworkBackend.Calendars;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Restores;

@@ -30,19 +30,19 @@ public class AnsweringAsNobody
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var evaluation = await Asked(silo, clock, seats: 2);
-        await evaluation.Answer(Of(1, "a"), null, Say(4, "Maten"), none).Succeeds();
-        Assert.True((await evaluation.Answer(Of(1, "a"), null, Say(4, "Maten"), none)).Replayed);
+        await evaluation.SubmitAnswers(Of(1, "a"), null, Say(4, "Maten"), none).Succeeds();
+        Assert.True((await evaluation.SubmitAnswers(Of(1, "a"), null, Say(4, "Maten"), none)).Replayed);
         Assert.Equal(
             "evaluation.answered",
-            (await evaluation.Answer(Of(1, "b"), null, Say(5, null), none)).Refusal?.Code
+            (await evaluation.SubmitAnswers(Of(1, "b"), null, Say(5, null), none)).Refusal?.Code
         );
         Assert.Equal(
             "evaluation.not_participant",
-            (await evaluation.Answer(Of(9, "c"), null, Say(5, null), none)).Refusal?.Code
+            (await evaluation.SubmitAnswers(Of(9, "c"), null, Say(5, null), none)).Refusal?.Code
         );
         Assert.Equal(
             "evaluation.not_participant",
-            (await evaluation.Answer(new(Editor(Sagatun), "d", ""), null, Say(5, null), none)).Refusal?.Code
+            (await evaluation.SubmitAnswers(new(Editor(Sagatun), "d", ""), null, Say(5, null), none)).Refusal?.Code
         );
         Assert.Equal(1, (await evaluation.Get(Editor(Sagatun), none)).Value!.Answered);
         Assert.Null((await evaluation.Get(Of(1, "").By, none)).Value!.Answered);
@@ -57,10 +57,10 @@ public class AnsweringAsNobody
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var evaluation = await Asked(silo, clock, seats: 0);
         Command make = new(Editor(Sagatun), "codes", "20");
-        var codes = (await evaluation.MakeCodes(make, 20, none)).Value;
-        Assert.Equal(codes.AsEnumerable(), (await evaluation.MakeCodes(make, 20, none)).Value.AsEnumerable());
+        var codes = (await evaluation.CreateCodes(make, 20, none)).Value;
+        Assert.Equal(codes.AsEnumerable(), (await evaluation.CreateCodes(make, 20, none)).Value.AsEnumerable());
         Assert.Equal(20, codes.Distinct().Count());
-        Assert.Equal("activity.not_organiser", (await evaluation.MakeCodes(Of(1, "codes-1"), 20, none)).Refusal?.Code);
+        Assert.Equal("activity.not_organiser", (await evaluation.CreateCodes(Of(1, "codes-1"), 20, none)).Refusal?.Code);
 
         var tries = codes.SelectMany(code =>
             Enumerable
@@ -73,13 +73,13 @@ public class AnsweringAsNobody
                 )
         );
         var outcomes = await Task.WhenAll(
-            tries.Select(it => evaluation.Answer(new(Caller.Public, it.Id, ""), it.Code, Say(3, null), none))
+            tries.Select(it => evaluation.SubmitAnswers(new(Caller.Public, it.Id, ""), it.Code, Say(3, null), none))
         );
         Assert.Equal(20, outcomes.Count(it => it.Succeeded));
         Assert.All(outcomes.Where(it => !it.Succeeded), it => Assert.Equal("evaluation.answered", it.Refusal!.Code));
         Assert.Equal(
             "evaluation.code",
-            (await evaluation.Answer(new(Caller.Public, "x", ""), "0000-0000-0000-0000", Say(3, null), none))
+            (await evaluation.SubmitAnswers(new(Caller.Public, "x", ""), "0000-0000-0000-0000", Say(3, null), none))
                 .Refusal
                 ?.Code
         );
@@ -93,12 +93,12 @@ public class AnsweringAsNobody
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var evaluation = await Asked(silo, clock, seats: 4);
-        var hers = Assert.Single((await silo.Grains.Activity(id).OwnRegistrations(Of(1, "").By, none)).Value).Id;
+        var hers = Assert.Single((await silo.Grains.Activity(id).ListOwnRegistrations(Of(1, "").By, none)).Value).Id;
         var before = await EveryTable.FindContaining(silo.Get<IDatabase>(), hers.Value);
         for (var person = 1; person <= 4; person++)
         {
             await evaluation
-                .Answer(Of(person, $"answer-{person}"), null, Say(person, $"Svar {person}"), none)
+                .SubmitAnswers(Of(person, $"answer-{person}"), null, Say(person, $"Svar {person}"), none)
                 .Succeeds();
         }
 
@@ -124,12 +124,12 @@ public class AnsweringAsNobody
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var evaluation = await Asked(silo, clock, seats: 1);
         var command = Of(1, "answer") with { Fingerprint = "digest of this" };
-        await evaluation.Answer(command, null, Say(4, "Maten"), none).Succeeds();
+        await evaluation.SubmitAnswers(command, null, Say(4, "Maten"), none).Succeeds();
         Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), command.Fingerprint));
-        Assert.True((await evaluation.Answer(command, null, Say(4, "Maten"), none)).Replayed);
+        Assert.True((await evaluation.SubmitAnswers(command, null, Say(4, "Maten"), none)).Replayed);
         Assert.Equal(
             "idempotency.mismatch",
-            (await evaluation.Answer(command with { Fingerprint = "digest of that" }, null, Say(5, "Maten"), none))
+            (await evaluation.SubmitAnswers(command with { Fingerprint = "digest of that" }, null, Say(5, "Maten"), none))
                 .Refusal
                 ?.Code
         );
@@ -145,9 +145,9 @@ public class AnsweringAsNobody
             var evaluation = await Asked(silo, clock, seats: 3);
             foreach (var person in new[] { 1, 2, 3 })
             {
-                Assert.Equal("evaluation.no_results", (await evaluation.Results(Editor(Sagatun), none)).Refusal?.Code);
+                Assert.Equal("evaluation.no_results", (await evaluation.GetResults(Editor(Sagatun), none)).Refusal?.Code);
                 await evaluation
-                    .Answer(
+                    .SubmitAnswers(
                         Of(person, $"answer-{person}"),
                         null,
                         Say(person + 2, person == 3 ? null : $"Svar {person}"),
@@ -162,22 +162,22 @@ public class AnsweringAsNobody
         {
             var evaluation = silo.Grains.Evaluation(id);
             await evaluation.RunDueWork(none);
-            var results = (await evaluation.Results(Editor(Sagatun), none)).Value!;
+            var results = (await evaluation.GetResults(Editor(Sagatun), none)).Value!;
             Assert.Equal((3, 4.0), (results.Answered, results.Questions[0].Mean));
             Assert.Equal([0, 0, 1, 1, 1], results.Questions[0].Counts.AsEnumerable());
             Assert.True(results.Questions[1].IsHidden, "two answered, and k is three");
-            Assert.Equal("evaluation.no_results", (await evaluation.Results(Caller.Public, none)).Refusal?.Code);
-            Assert.Equal("evaluation.no_results", (await evaluation.Results(Editor(Varres), none)).Refusal?.Code);
-            Assert.Empty(await silo.Grains.EvaluationQueries.Compare(new("overall", new()), null, 10, none));
+            Assert.Equal("evaluation.no_results", (await evaluation.GetResults(Caller.Public, none)).Refusal?.Code);
+            Assert.Equal("evaluation.no_results", (await evaluation.GetResults(Editor(Varres), none)).Refusal?.Code);
+            Assert.Empty(await silo.Grains.EvaluationQueries.ListResultsForQuestion(new("overall", new()), null, 10, none));
 
             await silo
                 .Grains.Activity(id)
                 .MarkAsReported(new(Editor(Sagatun), "report", ""), null, [], none)
                 .Succeeds();
-            Assert.Equal(3, (await evaluation.Results(Caller.Public, none)).Value!.Answered);
-            Assert.False((await evaluation.Results(Editor(Varres), none)).Value!.IsFull);
+            Assert.Equal(3, (await evaluation.GetResults(Caller.Public, none)).Value!.Answered);
+            Assert.False((await evaluation.GetResults(Editor(Varres), none)).Value!.IsFull);
             var compared = Assert.Single(
-                await silo.Grains.EvaluationQueries.Compare(
+                await silo.Grains.EvaluationQueries.ListResultsForQuestion(
                     new(
                         "overall",
                         new()
@@ -197,7 +197,7 @@ public class AnsweringAsNobody
             Assert.Equal((id, 3, 4.0), (compared.Activity, compared.Answered, compared.Mean));
             Assert.Equal([Sagatun, Kbt], compared.Organisers.AsEnumerable());
             Assert.Empty(
-                await silo.Grains.EvaluationQueries.Compare(
+                await silo.Grains.EvaluationQueries.ListResultsForQuestion(
                     new("overall", new() { Centres = [Varres] }),
                     null,
                     10,
@@ -228,11 +228,11 @@ public class AnsweringAsNobody
         await activity.OpenRegistration(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         for (var person = 1; person <= seats; person++)
         {
-            await activity.Register(Of(person, $"register-{person}"), SeatRequest(), none).Succeeds();
+            await activity.RegisterParticipant(Of(person, $"register-{person}"), SeatRequest(), none).Succeeds();
         }
 
         var evaluation = silo.Grains.Evaluation(id);
-        await evaluation.Plan(new(Editor(Sagatun), "plan", ""), 0, plan, none).Succeeds();
+        await evaluation.SavePlan(new(Editor(Sagatun), "plan", ""), 0, plan, none).Succeeds();
         clock.Now = Ends.AddHours(1);
         await activity
             .MarkAsHeld(new(Editor(Sagatun), "hold", ""), new ActivityCompletion(BasedOn: null), none)

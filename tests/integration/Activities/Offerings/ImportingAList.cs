@@ -130,7 +130,7 @@ public class ImportingAList(RunningGateway gateway)
         Command command,
         ImmutableArray<ListEntry> list,
         CancellationToken cancellation = default
-    ) => Grains.OfferingImport(centre).Import(command, list, cancellation);
+    ) => Grains.OfferingImport(centre).ImportOfferings(command, list, cancellation);
 
     private async Task<int> Count(OrganisationId centre) =>
         (await Grains.OfferingQueries.List(Caller.System, centre, after: null, limit: 100, default)).Length;

@@ -76,8 +76,8 @@ public class KnowingTheWeek
                 Assert.Single(await grains.OfferingQueries.List(editor, new("kbt"), null, 10, none)).Facts.FirstTime
             );
 
-            await offering.Change(Next(), group with { FirstTime = "Noen møter deg i døra." }, none).Succeeds();
-            await offering.Move(Next(), OfferingState.Published, none).Succeeds();
+            await offering.Edit(Next(), group with { FirstTime = "Noen møter deg i døra." }, none).Succeeds();
+            await offering.SetState(Next(), OfferingState.Published, none).Succeeds();
             Assert.Equal(
                 "Noen møter deg i døra.",
                 Assert
@@ -109,7 +109,7 @@ public class KnowingTheWeek
         Assert.Empty(await DatesOf(grains, null));
         Assert.Empty(
             (
-                await grains.AgendaQueries.Read(
+                await grains.AgendaQueries.ListOccurrences(
                     new(first, last) { Centres = [new("kbt")], Part = AgendaPart.Offerings },
                     null,
                     1,
@@ -117,14 +117,14 @@ public class KnowingTheWeek
                 )
             ).Items
         );
-        Assert.Empty(await grains.AgendaQueries.Calendar(new OrganisationId("kbt"), none));
+        Assert.Empty(await grains.AgendaQueries.GetOfferingCalendar(new OrganisationId("kbt"), none));
         Assert.Equal(
             OccurrenceState.RingFirst,
-            (await grains.AgendaQueries.Calendar(new OfferingId("off-aaaaaaaa"), none)).Value!.State
+            (await grains.AgendaQueries.GetOfferingCalendar(new OfferingId("off-aaaaaaaa"), none)).Value!.State
         );
 
-        await offering.Check(Next(), none).Succeeds();
-        Assert.Single(await grains.AgendaQueries.Calendar(new OrganisationId("kbt"), none));
+        await offering.ConfirmUpToDate(Next(), none).Succeeds();
+        Assert.Single(await grains.AgendaQueries.GetOfferingCalendar(new OrganisationId("kbt"), none));
     }
 
     [Theory, OnDatabases]
@@ -169,7 +169,7 @@ public class KnowingTheWeek
                 .ToArray();
             foreach (var one in all.Where(it => !it.IsClosed))
             {
-                var members = await grains.NetworkQueries.Members(
+                var members = await grains.NetworkQueries.ListMembershipsOfNetwork(
                     one.Id,
                     new(MembershipState.Active, null),
                     null,
@@ -192,7 +192,7 @@ public class KnowingTheWeek
 
     private static async Task<Occurrence[]> DatesOf(IGrainFactory grains, string? place) =>
         [
-            .. (await grains.AgendaQueries.Read(new(first, last) { Place = place }, null, 2000, none)).Items.Where(it =>
+            .. (await grains.AgendaQueries.ListOccurrences(new(first, last) { Place = place }, null, 2000, none)).Items.Where(it =>
                 it.Offering?.Id.Value == "off-aaaaaaaa"
             ),
         ];

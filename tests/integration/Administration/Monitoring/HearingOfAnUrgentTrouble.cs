@@ -2,9 +2,9 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Shared.Installations;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Attention;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Waiting;
+using NetworkBackend.Tests.Notifications;
 
 namespace NetworkBackend.Tests.Monitoring;
 
@@ -89,6 +89,6 @@ public sealed class HearingOfAnUrgentTrouble(RunningGateway gateway) : IClassFix
     private static async Task<int> CountTasks(MailedCentre centre)
     {
         var tasks = await centre.Key.Get($"/v1/centres/{centre.Id}/waiting").IsStatus(200);
-        return tasks.Items.Count(it => it.GetProperty("type").GetString() == WaitingTypes.ServerTrouble);
+        return tasks.Items.Count(it => it.GetProperty("type").GetString() == TaskTypes.ServerTrouble);
     }
 }

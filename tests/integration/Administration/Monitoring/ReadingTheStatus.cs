@@ -2,9 +2,9 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using NetworkBackend.Attention;
 using NetworkBackend.Journals;
 using NetworkBackend.Monitoring;
+using NetworkBackend.Notifications;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
@@ -142,7 +142,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
 
         await Waiting.Until(async () =>
         {
-            await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.LookNow(CancellationToken.None);
+            await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.SendQueuedMail(CancellationToken.None);
             return (await Part("mail")).GetProperty("state").GetString() == "failing";
         });
         Assert.Equal("no", (await Part("mail")).GetProperty("reason").GetString());

@@ -45,7 +45,7 @@ internal static class ErasedStory
 
         PersonDetails colleague = new($"Ulrik {Names[1]}", $"{Names[1]}@example.org");
         Done(await grains.Person(Colleague).Register(new(Caller.System, "person", "p"), colleague, default));
-        Done(await grains.Person(Colleague).Grant(new(Caller.System, "grant", ""), Sagatun, Role.Editor, default));
+        Done(await grains.Person(Colleague).GrantRole(new(Caller.System, "grant", ""), Sagatun, Role.Editor, default));
 
         var writer = TestCaller.Editor(Sagatun, Colleague);
         UnsavedText typed = new(
@@ -56,7 +56,7 @@ internal static class ErasedStory
             default,
             [new("tekst", [$"Hilsen {Names[1]}"], null)]
         );
-        Assert.True(await grains.UnsavedTexts.Keep(writer, Sagatun, typed, null, default));
+        Assert.True(await grains.UnsavedTexts.StoreText(writer, Sagatun, typed, null, default));
 
         UpdateText text = new("nb", $"{Names[2]} fortalte", $"Det var {Names[2]}.");
         Done(await grains.Update(Update).CreateDraft(By("draft"), new(Sagatun, new([text], [], [], []), []), default));

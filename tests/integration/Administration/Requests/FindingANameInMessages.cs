@@ -31,7 +31,7 @@ public class FindingANameInMessages(AgeingSessions gateway)
         var found = await gateway
             .Services.GetRequiredService<IGrainFactory>()
             .Requests(centre)
-            .Find(command, name, default);
+            .SearchPeople(command, name, default);
         return found.Value!.Texts!.Hits;
     }
 }

@@ -1,7 +1,7 @@
 using AngleSharp.Dom;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Updates;
 using NetworkBackend.Weekly;
@@ -225,11 +225,11 @@ public class FindingANameInTexts(RunningGateway gateway)
             Exceptions = [new(day, Until: null, Times: [], Reason: $"{Name} er borte")],
         };
         var hours = Grains.Hours(new(centre));
-        await hours.Put(ByEditorOf(centre), new(week, NetworkBackend.OpenDoors.Visits.WalkIn), default).Succeeds();
+        await hours.SaveHours(ByEditorOf(centre), new(week, NetworkBackend.OpenDoors.Visits.WalkIn), default).Succeeds();
         var created = await gateway.Operator.Post("/v1/offerings", ExampleItems.Of("offerings", centre)).IsStatus(201);
         var offering = Grains.Offering(new(created.Text("id")));
         var facts = (await offering.Get(Caller.Public, default)).Value!.Facts;
-        await offering.Change(ByEditorOf(centre), facts with { Times = week }, default).Succeeds();
+        await offering.Edit(ByEditorOf(centre), facts with { Times = week }, default).Succeeds();
         using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         var hits = await Search(leader, centre);
@@ -341,8 +341,8 @@ public class FindingANameInTexts(RunningGateway gateway)
 
     private Task Write(string centre, ActivityId activity, PartId part, string text) =>
         Grains
-            .Proceedings(activity)
-            .Write(ByEditorOf(centre), part, basedOn: 0, new("Tittel", text), default)
+            .Minutes(activity)
+            .WritePart(ByEditorOf(centre), part, basedOn: 0, new("Tittel", text), default)
             .Succeeds();
 
     private static Command ByEditorOf(string centre) =>

@@ -1,4 +1,4 @@
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Persons;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
@@ -21,7 +21,7 @@ public class ForgettingFormerColleagues
         await Register(silo, "per-guest000", "Ventende", isColleague: false);
         var colleague = TestCaller.Editor(Sagatun, new PersonId("per-gone0000"));
         await silo
-            .Grains.Attention.ChooseMail(
+            .Grains.NotificationSettings.SetMailPreferences(
                 colleague,
                 Sagatun,
                 new(MailPace.Daily, "Tidligere@example.org", "nb"),
@@ -30,7 +30,7 @@ public class ForgettingFormerColleagues
             .Succeeds();
         Assert.Equal(["attention", "person"], await EveryTable.FindContaining(silo.Get<IDatabase>(), "Tidligere"));
 
-        await silo.Grains.Person(new("per-gone0000")).Revoke(new(Caller.System, "revoke", ""), Sagatun, default);
+        await silo.Grains.Person(new("per-gone0000")).RevokeRole(new(Caller.System, "revoke", ""), Sagatun, default);
 
         Assert.Equal(["person"], await EveryTable.FindContaining(silo.Get<IDatabase>(), "Tidligere"));
         clock.Now = Noon.AddDays(29);
@@ -50,7 +50,7 @@ public class ForgettingFormerColleagues
         await person.Register(new(Caller.System, $"register-{id}", ""), new(name, null), default).Succeeds();
         if (isColleague)
         {
-            await person.Grant(new(Caller.System, $"grant-{id}", ""), Sagatun, Role.Editor, default).Succeeds();
+            await person.GrantRole(new(Caller.System, $"grant-{id}", ""), Sagatun, Role.Editor, default).Succeeds();
         }
     }
 }

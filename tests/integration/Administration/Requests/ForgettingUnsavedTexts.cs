@@ -19,8 +19,8 @@ public class ForgettingUnsavedTexts
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         Assert.True(await Keep(silo, "1", 1, "Fjellvettreglene"));
         var words = (await silo.Grains.HelpWords.Get(default)).Value!.Entries;
-        await silo.Grains.HelpWords.Write(new(Caller.System, "all", ""), words, default);
-        await silo.Grains.HelpWords.Write(new(Caller.System, "fewer", ""), words.RemoveAt(words.Length - 1), default);
+        await silo.Grains.HelpWords.ReplaceEntries(new(Caller.System, "all", ""), words, default);
+        await silo.Grains.HelpWords.ReplaceEntries(new(Caller.System, "fewer", ""), words.RemoveAt(words.Length - 1), default);
         await silo.Get<AbandonedContentCleanup>().DeleteExpiredContent(default);
         Assert.Contains("recent_erasure", await EveryTable.FindContaining(silo.Get<IDatabase>(), "hjelpeord"));
         clock.Now = Noon.AddDays(8);
@@ -63,7 +63,7 @@ public class ForgettingUnsavedTexts
         Assert.True(await Keep(silo, "3", 1, "Begge", new("1", 3)));
         Assert.Equal(["Begge", "Videre i det andre"], (await Titles()).Order());
 
-        await silo.Grains.UnsavedTexts.End(kari, Sagatun, new("/form", "3"), null, EndOfText.Saved, default);
+        await silo.Grains.UnsavedTexts.DeleteText(kari, Sagatun, new("/form", "3"), null, EndOfText.Saved, default);
         Assert.False(await Keep(silo, "3", 9, "For sent"));
         Assert.Equal(["Videre i det andre"], await Titles());
 
@@ -78,7 +78,7 @@ public class ForgettingUnsavedTexts
         string text,
         ContinuedText? continued = null
     ) =>
-        silo.Grains.UnsavedTexts.Keep(
+        silo.Grains.UnsavedTexts.StoreText(
             kari,
             Sagatun,
             new(new("/form", number), "/desk/sagatun", text, version, default, [new("tekst", [text], null)]),

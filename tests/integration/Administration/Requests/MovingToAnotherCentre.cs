@@ -39,8 +39,8 @@ public class MovingToAnotherCentre
         await KeepAsEarlierReleasesDid(silo);
         await Type(silo, Kbt, "Sjøvettreglene");
 
-        var own = (await silo.Grains.Person(eva).Export(At(Kbt), long.MaxValue, 10, default)).Value!;
-        var whole = (await silo.Grains.Person(eva).Export(Caller.System, long.MaxValue, 10, default)).Value!;
+        var own = (await silo.Grains.Person(eva).GetDataExport(At(Kbt), long.MaxValue, 10, default)).Value!;
+        var whole = (await silo.Grains.Person(eva).GetDataExport(Caller.System, long.MaxValue, 10, default)).Value!;
 
         Assert.Equal(("Sjøvettreglene", 0), (Assert.Single(own.Unsaved).Title, own.Keys.Length));
         Assert.Equal((2, 1), (whole.Unsaved.Length, whole.Keys.Length));
@@ -50,12 +50,12 @@ public class MovingToAnotherCentre
     {
         var person = silo.Grains.Person(eva);
         await person.Register(ByOperator("register"), new("Eva", null), default).Succeeds();
-        await person.Grant(ByOperator("first"), Sagatun, Role.Editor, default).Succeeds();
-        await person.Grant(ByOperator("second"), Kbt, Role.Editor, default).Succeeds();
+        await person.GrantRole(ByOperator("first"), Sagatun, Role.Editor, default).Succeeds();
+        await person.GrantRole(ByOperator("second"), Kbt, Role.Editor, default).Succeeds();
     }
 
     private static async Task Leave(SiloHost silo) =>
-        await silo.Grains.Person(eva).Revoke(ByOperator("leave"), Sagatun, default).Succeeds();
+        await silo.Grains.Person(eva).RevokeRole(ByOperator("leave"), Sagatun, default).Succeeds();
 
     /// <summary>They kept a text when the role ended.</summary>
     private static Task KeepAsEarlierReleasesDid(SiloHost silo)
@@ -72,7 +72,7 @@ public class MovingToAnotherCentre
 
     private static async Task Type(SiloHost silo, OrganisationId centre, string text) =>
         Assert.True(
-            await silo.Grains.UnsavedTexts.Keep(
+            await silo.Grains.UnsavedTexts.StoreText(
                 At(centre),
                 centre,
                 new(new("/form", "1"), $"/desk/{centre}", text, 1, default, [new("tekst", [text], null)]),

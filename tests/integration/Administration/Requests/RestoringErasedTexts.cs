@@ -2,7 +2,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
 using NetworkBackend.Keys;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
@@ -61,11 +61,11 @@ public class RestoringErasedTexts
             Assert.Equal("sagatun", Done(await silo.Grains.Centre(Sagatun).Get(none)).Profile.Name);
             Assert.Equal(
                 "Slettet",
-                Done(await silo.Grains.Proceedings(Course).Minutes(Editor(Sagatun), none)).Minutes.Part.Title
+                Done(await silo.Grains.Minutes(Course).GetMinutes(Editor(Sagatun), none)).Minutes.Part.Title
             );
             Assert.Equal(
                 ("", ""),
-                Text(Done(await silo.Grains.Consultation(consultationId).Section(Editor(Sagatun), 1, none)))
+                Text(Done(await silo.Grains.Consultation(consultationId).GetSection(Editor(Sagatun), 1, none)))
             );
 
             await Correct(silo.Grains, "again");
@@ -130,7 +130,7 @@ public class RestoringErasedTexts
         Done(
             await grains
                 .Centre(Sagatun)
-                .Put(By("profile"), house with { Name = $"{Name}s hus", Summary = $"Kalt opp etter {Name}" }, none)
+                .SaveProfile(By("profile"), house with { Name = $"{Name}s hus", Summary = $"Kalt opp etter {Name}" }, none)
         );
         NewActivity plan = Conference with
         {
@@ -140,8 +140,8 @@ public class RestoringErasedTexts
         Done(await grains.Activity(Course).Propose(By("propose"), plan, none));
         Done(
             await grains
-                .Proceedings(Course)
-                .Write(By("minutes"), PartId.Minutes, 0, new($"Referat om {Name}", $"{Name} fortalte."), none)
+                .Minutes(Course)
+                .WritePart(By("minutes"), PartId.Minutes, 0, new($"Referat om {Name}", $"{Name} fortalte."), none)
         );
 
         var consultation = grains.Consultation(consultationId);
@@ -166,7 +166,7 @@ public class RestoringErasedTexts
         Done(await consultation.ProposeAmendment(By("amend"), 1, new(1, 0, 0, $"{Name}! "), none));
 
         Done(await grains.Person(Colleague).Register(new(Caller.System, "person", "p"), new("Ulrik", null), none));
-        Done(await grains.Person(Colleague).Grant(new(Caller.System, "grant", ""), Sagatun, Role.Editor, none));
+        Done(await grains.Person(Colleague).GrantRole(new(Caller.System, "grant", ""), Sagatun, Role.Editor, none));
         KeyRequest key = new($"{Name}s PC", Sagatun, Role.Editor, Colleague, [], null);
         Done(
             await grains
@@ -177,7 +177,7 @@ public class RestoringErasedTexts
 
     private static async Task Correct(IGrainFactory grains, string how = "")
     {
-        Done(await grains.Centre(Sagatun).Put(By($"correct-profile{how}"), house, none));
+        Done(await grains.Centre(Sagatun).SaveProfile(By($"correct-profile{how}"), house, none));
         Done(
             await grains
                 .Activity(Course)
@@ -199,11 +199,11 @@ public class RestoringErasedTexts
                     none
                 )
         );
-        var minutes = Done(await grains.Proceedings(Course).Minutes(Editor(Sagatun), none)).Minutes.Part.Version;
+        var minutes = Done(await grains.Minutes(Course).GetMinutes(Editor(Sagatun), none)).Minutes.Part.Version;
         Done(
             await grains
-                .Proceedings(Course)
-                .Write(By($"correct-minutes{how}"), PartId.Minutes, minutes, new("Referat", "En fortalte."), none)
+                .Minutes(Course)
+                .WritePart(By($"correct-minutes{how}"), PartId.Minutes, minutes, new("Referat", "En fortalte."), none)
         );
         Done(
             await grains
@@ -217,7 +217,7 @@ public class RestoringErasedTexts
         var grains = silo.Grains;
         Done(await grains.Centre(Sagatun).RedactEarlierProfiles(By("erase-profile"), "Et navn", none));
         Done(await grains.Activity(Course).RedactEarlierTexts(By("erase-title"), "Et navn", none));
-        Done(await grains.Proceedings(Course).Redact(By("erase-minutes"), new(PartId.Minutes, 1, "Et navn"), none));
+        Done(await grains.Minutes(Course).RedactPart(By("erase-minutes"), new(PartId.Minutes, 1, "Et navn"), none));
         foreach (
             var (part, number) in new[]
             {
@@ -230,7 +230,7 @@ public class RestoringErasedTexts
             Done(
                 await grains
                     .Consultation(consultationId)
-                    .Redact(By($"erase-{part}"), new(part, number, null, null, "Et navn"), none)
+                    .RedactResponse(By($"erase-{part}"), new(part, number, null, null, "Et navn"), none)
             );
         }
 

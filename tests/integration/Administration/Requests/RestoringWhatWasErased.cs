@@ -83,7 +83,7 @@ public class RestoringWhatWasErased
         {
             registration = await Write(silo.Grains);
             var colleague = TestCaller.Editor(Sagatun, Colleague);
-            await silo.Grains.Activity(Course).Register(new(colleague, "wait", ""), SeatRequest(), default).Succeeds();
+            await silo.Grains.Activity(Course).RegisterParticipant(new(colleague, "wait", ""), SeatRequest(), default).Succeeds();
             await Note(silo, "");
             await silo.Get<ErasureLog>().WriteMissingEntries(default);
             await Note(silo, "Snakk med Holberg");
@@ -102,7 +102,7 @@ public class RestoringWhatWasErased
         {
             Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Names[1], "Holberg"));
             var left = (
-                await silo.Grains.Activity(Course).Registrations(Editor(Sagatun), null, null, 9, default)
+                await silo.Grains.Activity(Course).ListRegistrations(Editor(Sagatun), null, null, 9, default)
             ).Value;
             Assert.Equal(registration, Assert.Single(left, it => it.State != RegistrationState.Cancelled).Id);
             Assert.Null((await silo.Get<JournalVerifier>().Verify(default)).Break);
@@ -148,7 +148,7 @@ public class RestoringWhatWasErased
         await restore();
         await using (var silo = await StartRestored(database))
         {
-            Assert.Null(await silo.Grains.PictureQueries.File(photo, width: 480, default));
+            Assert.Null(await silo.Grains.PictureQueries.GetFile(photo, width: 480, default));
             Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Holberg"));
             Assert.Null((await silo.Get<JournalVerifier>().Verify(default)).Break);
         }

@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 
@@ -30,7 +30,7 @@ public class EndingWhatNobodyNeeds
 
         Assert.Equal([owner, closed, unused, picture], await LeftAfter(days: 364));
         Assert.Equal([owner, picture], await LeftAfter(days: 2));
-        Assert.NotNull(await server.Service<IGrainFactory>().PictureQueries.File(new(picture), width: 1, default));
+        Assert.NotNull(await server.Service<IGrainFactory>().PictureQueries.GetFile(new(picture), width: 1, default));
         await server.Service<ErasureLog>().WriteMissingEntries(default);
         Assert.DoesNotMatch($"{unused}|{person}", server.Log);
 

@@ -108,7 +108,7 @@ public class HidingWhatWasEditedOut
 
         await server.Restore();
 
-        var notes = await server.Service<IGrainFactory>().Restores.Notes(Caller.System, new(owner), "nb", default);
+        var notes = await server.Service<IGrainFactory>().Restores.ListNotes(Caller.System, new(owner), "nb", default);
         Assert.Single(notes, it => it.Hidden?.Part.Text == $"{Name} forteller.");
         Assert.DoesNotContain(Name, await server.ReadText(update), StringComparison.Ordinal);
     }
@@ -128,7 +128,7 @@ public class HidingWhatWasEditedOut
 
         await server.Restore();
 
-        var notes = await server.Service<IGrainFactory>().Restores.Notes(Caller.System, new(owner), "nb", default);
+        var notes = await server.Service<IGrainFactory>().Restores.ListNotes(Caller.System, new(owner), "nb", default);
         Assert.Single(notes, it => it.Hidden?.Part.Text == $"{Name} forteller.");
     }
 
@@ -170,7 +170,7 @@ public class HidingWhatWasEditedOut
         Assert.Equal("withdrawn", await server.ReadState(withdrawn));
         await AssertShown(server, changed, $"{Name} forteller gjerne.");
         await AssertShown(server, editedBeforeBackup, "En deltaker forteller.");
-        var notes = await server.Service<IGrainFactory>().Restores.Notes(Caller.System, new(owner), "nb", default);
+        var notes = await server.Service<IGrainFactory>().Restores.ListNotes(Caller.System, new(owner), "nb", default);
         Assert.Equal(2, notes.Count(it => it.Hidden is not null));
 
         await Edit(server, unchanged, "En gjest forteller.");
@@ -186,15 +186,15 @@ public class HidingWhatWasEditedOut
     )
     {
         var restores = server.Service<IGrainFactory>().Restores;
-        var notes = await restores.Notes(TestCaller.Editor(new(owner)), new(owner), "nb", default);
+        var notes = await restores.ListNotes(TestCaller.Editor(new(owner)), new(owner), "nb", default);
         var hidden = notes.Select(it => it.Hidden).OfType<HiddenNote>().First(it => it.Picture is not null);
         var reader = TestCaller.Reader(new(owner));
-        Assert.All(await restores.Notes(reader, new(owner), "nb", default), it => Assert.Null(it.Hidden));
+        Assert.All(await restores.ListNotes(reader, new(owner), "nb", default), it => Assert.Null(it.Hidden));
 
         Command byReader = new(reader, "reader", Fingerprint: "");
         Command byOther = new(TestCaller.Editor(other), "other", Fingerprint: "");
-        Assert.NotNull(await restores.ShowAgain(byReader, new(owner), hidden.Id, correctedText: null, default));
-        Assert.NotNull(await restores.ShowAgain(byOther, other, hidden.Id, correctedText: null, default));
+        Assert.NotNull(await restores.RepublishHiddenPart(byReader, new(owner), hidden.Id, correctedText: null, default));
+        Assert.NotNull(await restores.RepublishHiddenPart(byOther, other, hidden.Id, correctedText: null, default));
     }
 
     private static IHtmlButtonElement ButtonFor(Visitor editor, string content) =>

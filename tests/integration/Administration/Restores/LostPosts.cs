@@ -1,4 +1,4 @@
-using NetworkBackend.Intake;
+using NetworkBackend.Imports;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
 
@@ -68,6 +68,6 @@ internal sealed class LostPosts(RestartedServer server, string owner)
             Published: null,
             IsHeld: false
         );
-        return server.Service<IGrainFactory>().Intake(new(owner)).Take(item, default);
+        return server.Service<IGrainFactory>().Intake(new(owner)).ImportItem(item, default);
     }
 }

@@ -1,4 +1,5 @@
-using NetworkBackend.Intake;
+using NetworkBackend.Formats.FeedParsing.Recognising;
+using NetworkBackend.Imports;
 using NetworkBackend.Sources.Recognising;
 
 namespace NetworkBackend.Tests.Restores;
@@ -62,6 +63,6 @@ internal sealed class LostTakeovers(RestartedServer server, string owner)
             Published: null,
             IsHeld: false
         );
-        return server.Service<IGrainFactory>().Intake(new(owner)).Take(item, default);
+        return server.Service<IGrainFactory>().Intake(new(owner)).ImportItem(item, default);
     }
 }

@@ -1,8 +1,9 @@
 using System.Net.Http.Json;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Attention;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Notifications;
+using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Files;
@@ -228,7 +229,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         await Service<MailWriters>().QueuePersonalMails(default);
         await Waiting.Until(async () =>
         {
-            await Service<IGrainFactory>().Mailer.LookNow(default);
+            await Service<IGrainFactory>().Mailer.SendQueuedMail(default);
             return (
                 await Service<IReadModel>().Query($"SELECT type FROM mail", row => row.Text("type"), default)
             ).IsEmpty;

@@ -62,7 +62,7 @@ public class RestoringWhatWasTakenAway
         await posts.AssertNotReimported();
         await takeovers.AssertNotReimported();
         Assert.DoesNotContain(LostCentre, await server.ReadText(merged), StringComparison.Ordinal);
-        var listed = await server.Service<IGrainFactory>().Restores.Repeated(Caller.System, "en", default);
+        var listed = await server.Service<IGrainFactory>().Restores.ListReplayedSteps(Caller.System, "en", default);
         Assert.NotEmpty(listed);
         Assert.All(listed, it => Assert.Matches("^[A-Z]", it.What));
         Assert.Empty(await server.SendMailAndReadSubjects("kari"));

@@ -33,7 +33,7 @@ public class Amending
                 none
             )
             .Succeeds();
-        var preview = (await consultation.Amendment(Editor(centres[0]), beside, none)).Value!.IfAccepted;
+        var preview = (await consultation.GetAmendment(Editor(centres[0]), beside, none)).Value!.IfAccepted;
         Assert.StartsWith("Vi avviser", preview[0].Text, StringComparison.Ordinal);
         var outdated = await consultation.AcceptAndMergeAmendment(
             Does(centres[0]),
@@ -60,7 +60,7 @@ public class Amending
             none
         );
         Assert.Equal("amendment.collides", refused.Refusal?.Code);
-        var collision = (await consultation.Amendment(Editor(centres[2]), inTheWay, none)).Value!.Collision!;
+        var collision = (await consultation.GetAmendment(Editor(centres[2]), inTheWay, none)).Value!.Collision!;
         Assert.Equal(("Vi støtter forslaget.", "Vi avviser forslaget."), (collision.Wanted, collision.Now));
         Assert.Equal(
             "amendment.decided",
@@ -89,7 +89,7 @@ public class Amending
                 .Amendment
                 .State
         );
-        Assert.Equal(3, (await consultation.Section(Editor(centres[0]), 1, none)).Value!.Section.Version);
+        Assert.Equal(3, (await consultation.GetSection(Editor(centres[0]), 1, none)).Value!.Section.Version);
         var rejected = (
             await consultation.RejectAmendment(Does(centres[0]), inTheWay, "Det står bedre nå", none)
         ).Value!;
@@ -99,7 +99,7 @@ public class Amending
         );
         Assert.Equal(
             [1, 3],
-            (await consultation.Amendments(Editor(centres[2]), AmendmentState.Accepted, 0, 10, none)).Value!.Select(
+            (await consultation.ListAmendments(Editor(centres[2]), AmendmentState.Accepted, 0, 10, none)).Value!.Select(
                 it => it.Id
             )
         );
@@ -258,7 +258,7 @@ public class Amending
 
         await consultation.AddComment(Does(centres[2]), new NewComment(1, 1, "En ting til"), none).Succeeds();
 
-        var comments = (await consultation.Comments(Editor(centres[0]), 1, 0, 10, none)).Value!;
+        var comments = (await consultation.ListComments(Editor(centres[0]), 1, 0, 10, none)).Value!;
         Assert.Equal([1, 2, 3], comments.Select(it => it.Id));
         Assert.Null(comments[0].Resolved);
     }
@@ -270,7 +270,7 @@ public class Amending
             Command byOperator = new(Caller.System, Guid.NewGuid().ToString(), "");
             await grains
                 .Centre(centre)
-                .Put(
+                .SaveProfile(
                     byOperator,
                     new(NetworkBackend.Centres.CentreKind.Regional, centre.Value, null, null, null, null, [], [], null),
                     none
@@ -318,7 +318,7 @@ public class Amending
     }
 
     private static async Task<string> Now(IConsultationGrain consultation) =>
-        (await consultation.Section(Editor(centres[0]), 1, none)).Value!.Text;
+        (await consultation.GetSection(Editor(centres[0]), 1, none)).Value!.Text;
 
     private static Command Does(OrganisationId organisation) =>
         new(Leader(organisation), Guid.NewGuid().ToString(), "");

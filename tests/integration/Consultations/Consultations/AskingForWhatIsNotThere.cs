@@ -21,14 +21,14 @@ public class AskingForWhatIsNotThere
         await using var silo = await SiloHost.Start(database);
         var nowhere = silo.Grains.Consultation(new("con-nnnnnnnnnnnn"));
         Assert.Equal("consultation.not_found", Code(await nowhere.Get(Caller.System, none)));
-        Assert.Equal("consultation.not_found", Code(await nowhere.Response(Caller.System, none)));
+        Assert.Equal("consultation.not_found", Code(await nowhere.GetResponse(Caller.System, none)));
         Assert.Equal(
             "consultation.not_found",
             Code(await nowhere.WriteSection(CommandBy(Kbt), 1, 0, new("En", "Tekst.", null), none))
         );
 
         var consultation = await Begun(silo, id);
-        var before = AssertSucceeded(await consultation.Response(Leader(Kbt), none)).Version;
+        var before = AssertSucceeded(await consultation.GetResponse(Leader(Kbt), none)).Version;
         Assert.Equal(
             "consultation.exists",
             Code(await consultation.Create(CommandBy(Kbt), Found with { Deadline = new(InTime(), null) }, none))
@@ -47,9 +47,9 @@ public class AskingForWhatIsNotThere
                 )
             )
         );
-        Assert.Equal("section.not_found", Code(await consultation.Section(Leader(Kbt), 2, none)));
-        Assert.Equal("section.no_version", Code(await consultation.SectionAtVersion(Leader(Kbt), 1, 2, none)));
-        Assert.Equal("section.no_version", Code(await consultation.SectionDifference(Leader(Kbt), 1, 1, 2, none)));
+        Assert.Equal("section.not_found", Code(await consultation.GetSection(Leader(Kbt), 2, none)));
+        Assert.Equal("section.no_version", Code(await consultation.GetSectionAtVersion(Leader(Kbt), 1, 2, none)));
+        Assert.Equal("section.no_version", Code(await consultation.GetSectionDifference(Leader(Kbt), 1, 1, 2, none)));
         Assert.Equal(
             "section.no_version",
             Code(await consultation.ProposeAmendment(CommandBy(Varres), 1, new(2, 0, 1, "N"), none))
@@ -58,7 +58,7 @@ public class AskingForWhatIsNotThere
             "comment.no_text",
             Code(await consultation.AddComment(CommandBy(Varres), new NewComment(1, null, " "), none))
         );
-        Assert.Equal("amendment.not_found", Code(await consultation.Amendment(Leader(Kbt), 1, none)));
+        Assert.Equal("amendment.not_found", Code(await consultation.GetAmendment(Leader(Kbt), 1, none)));
         Assert.Equal(
             "amendment.not_found",
             Code(
@@ -87,7 +87,7 @@ public class AskingForWhatIsNotThere
                 await consultation.RecordOutcome(CommandBy(Kbt), null, [new("Det", OutcomeOfPoint.Adopted, null)], none)
             )
         );
-        Assert.Equal(before, AssertSucceeded(await consultation.Response(Leader(Kbt), none)).Version);
+        Assert.Equal(before, AssertSucceeded(await consultation.GetResponse(Leader(Kbt), none)).Version);
         Assert.Equal("consultation.not_found", Code(await nowhere.Get(Caller.System, none)));
     }
 
@@ -100,9 +100,9 @@ public class AskingForWhatIsNotThere
         await consultation.BeginSigning(Kbt);
         await consultation.GiveVerdict(Varres);
 
-        Assert.Equal("verdict.not_found", Code(await consultation.DifferenceSinceVerdict(Leader(Kbt), Bikuben, none)));
-        Assert.Equal("verdict.not_found", Code(await consultation.DifferenceSinceVerdict(Leader(Kbt), Sagatun, none)));
-        Assert.Empty(AssertSucceeded(await consultation.DifferenceSinceVerdict(Leader(Kbt), Varres, none)));
+        Assert.Equal("verdict.not_found", Code(await consultation.ListDifferencesSinceVerdict(Leader(Kbt), Bikuben, none)));
+        Assert.Equal("verdict.not_found", Code(await consultation.ListDifferencesSinceVerdict(Leader(Kbt), Sagatun, none)));
+        Assert.Empty(AssertSucceeded(await consultation.ListDifferencesSinceVerdict(Leader(Kbt), Varres, none)));
     }
 
     private static Task<IConsultationGrain> Begun(SiloHost silo, ConsultationId consultationId) =>

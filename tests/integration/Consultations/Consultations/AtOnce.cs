@@ -23,7 +23,7 @@ public class AtOnce
         {
             await Begin(silo.Grains);
             var edited = await Task.WhenAll(Enumerable.Range(0, Writers).Select(writer => Edit(silo.Grains, writer)));
-            text = (await silo.Grains.Consultation(id).Section(Editor(centres[0]), 1, none)).Value!.Text;
+            text = (await silo.Grains.Consultation(id).GetSection(Editor(centres[0]), 1, none)).Value!.Text;
             Assert.All(Enumerable.Range(0, Writers), writer =>
                 Assert.All(Enumerable.Range(0, Edits), i =>
                     Assert.Contains($"Setning {writer}-{i}.\n", text, StringComparison.Ordinal)
@@ -34,11 +34,11 @@ public class AtOnce
 
         await using var again = await SiloHost.Start(database);
         var grain = again.Grains.Consultation(id);
-        Assert.Equal(text, (await grain.Section(Editor(centres[1]), 1, none)).Value!.Text);
-        var versions = (await grain.SectionVersions(Editor(centres[1]), 1, 0, 1000, none)).Value!;
+        Assert.Equal(text, (await grain.GetSection(Editor(centres[1]), 1, none)).Value!.Text);
+        var versions = (await grain.ListSectionVersions(Editor(centres[1]), 1, 0, 1000, none)).Value!;
         Assert.Equal(Enumerable.Range(1, 1 + (Writers * Edits)), versions.Select(it => it.Number));
         Assert.All(versions.Skip(1), it => Assert.Contains(it.Organisation!.Value, centres));
-        var first = (await grain.SectionAtVersion(Editor(centres[1]), 1, 1, none)).Value!;
+        var first = (await grain.GetSectionAtVersion(Editor(centres[1]), 1, 1, none)).Value!;
         Assert.Equal(("Begynnelsen.\n", versions[0].Hash), (first.Text, first.Section.Hash));
     }
 
@@ -60,7 +60,7 @@ public class AtOnce
         Assert.Equal("En\n\nMin. Begynnelsen.\n", string.Concat(refused.Difference.Select(it => it.Yours)));
         Assert.Equal("En\n\nBegynnelsen. Deres.\n", string.Concat(refused.Difference.Select(it => it.Theirs)));
         Assert.DoesNotContain(refused.Difference, it => it.Kind == DifferenceKind.Conflict);
-        Assert.Equal("Begynnelsen. Deres.\n", (await grain.Section(Editor(centres[2]), 1, none)).Value!.Text);
+        Assert.Equal("Begynnelsen. Deres.\n", (await grain.GetSection(Editor(centres[2]), 1, none)).Value!.Text);
     }
 
     [Theory, OnDatabases]
@@ -79,7 +79,7 @@ public class AtOnce
         await grain.ReturnToDrafting(Does(centres[0]), "Feil tall", none).Succeeds();
         await grain.WriteSection(Does(centres[0]), 1, 1, new("En", "Slutten.", null), none).Succeeds();
 
-        var seen = (await grain.Response(Editor(centres[0]), none)).Value!;
+        var seen = (await grain.GetResponse(Editor(centres[0]), none)).Value!;
         Assert.Equal([1], seen.Verdicts.Single(it => it.Centre == centres[1]).LapsedSections.AsEnumerable());
         Assert.Equal(
             ("Vi er uenige.\n", false),
@@ -103,7 +103,7 @@ public class AtOnce
         {
             await grains
                 .Centre(centre)
-                .Put(
+                .SaveProfile(
                     ByOperator(),
                     new(NetworkBackend.Centres.CentreKind.Regional, centre.Value, null, null, null, null, [], [], null),
                     none
@@ -138,7 +138,7 @@ public class AtOnce
         var (refused, by) = (0, centres[writer % centres.Length]);
         for (var i = 0; i < Edits; )
         {
-            var now = (await grains.Consultation(id).Section(Editor(by), 1, none)).Value!;
+            var now = (await grains.Consultation(id).GetSection(Editor(by), 1, none)).Value!;
             var outcome = await grains
                 .Consultation(id)
                 .WriteSection(

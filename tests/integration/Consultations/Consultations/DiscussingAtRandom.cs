@@ -1,9 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Consultations;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Waiting;
 using static NetworkBackend.Tests.Consultations.InASilo;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -201,7 +201,7 @@ public sealed class DiscussingAtRandom(RunningGateway gateway)
         var thread = await PickThread();
         var comment = Pick(thread.Comments);
         ResponseRedaction redaction = new(ResponsePart.Comment, comment.Id, Version: null, Centre: null, "Et navn");
-        await _grain.Redact(CommandBy(Lead), redaction, default).Succeeds();
+        await _grain.RedactResponse(CommandBy(Lead), redaction, default).Succeeds();
         _erasedWords.Add(comment.Text.Trim());
         if (_removedWords is [])
         {
@@ -211,7 +211,7 @@ public sealed class DiscussingAtRandom(RunningGateway gateway)
         // A suggestion loses its place with its version.
         await Settle([.. _openSuggestions]);
         await _grain
-            .Redact(CommandBy(Lead), redaction with { Part = ResponsePart.Section, Number = 1 }, default)
+            .RedactResponse(CommandBy(Lead), redaction with { Part = ResponsePart.Section, Number = 1 }, default)
             .Succeeds();
         _erasedWords.AddRange(_removedWords);
         _removedWords.Clear();
@@ -241,7 +241,7 @@ public sealed class DiscussingAtRandom(RunningGateway gateway)
         foreach (var centre in _centres)
         {
             var steps = AssertSucceeded(await _grain.ListNextStepsForParty(Caller.System, centre, default));
-            var task = steps.Steps.SingleOrDefault(it => it.Type == WaitingTypes.Discussion);
+            var task = steps.Steps.SingleOrDefault(it => it.Type == TaskTypes.Discussion);
             events.AddRange(task?.Events.Select(it => (centre, it)) ?? []);
         }
 
@@ -259,7 +259,7 @@ public sealed class DiscussingAtRandom(RunningGateway gateway)
     }
 
     private async Task<SectionView> ReadSection() =>
-        AssertSucceeded(await _grain.Section(Example.Leader(Lead), 1, default));
+        AssertSucceeded(await _grain.GetSection(Example.Leader(Lead), 1, default));
 
     private async Task<DiscussionView> ReadDiscussion(OrganisationId party) =>
         AssertSucceeded(await _grain.GetDiscussion(Example.Leader(party), default));

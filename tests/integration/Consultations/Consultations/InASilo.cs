@@ -22,7 +22,7 @@ internal static class InASilo
             AssertSucceeded(
                 await grains
                     .Centre(centre)
-                    .Put(byOperator, new(CentreKind.Regional, centre.Value, null, null, null, null, [], [], null), none)
+                    .SaveProfile(byOperator, new(CentreKind.Regional, centre.Value, null, null, null, null, [], [], null), none)
             );
         }
 
@@ -52,7 +52,7 @@ internal static class InASilo
         string? text = null
     )
     {
-        var sections = AssertSucceeded(await consultation.Response(Example.Leader(centre), none)).Sections;
+        var sections = AssertSucceeded(await consultation.GetResponse(Example.Leader(centre), none)).Sections;
         AssertSucceeded(
             await consultation.GiveVerdict(
                 CommandBy(centre),

@@ -81,7 +81,7 @@ public class ManyCentresAtOnce
         for (var i = 0; i < Steps; i++)
         {
             var by = Leader(centres[random.Next(centres.Length)]);
-            var now = (await consultation.Response(by, none)).Value!;
+            var now = (await consultation.GetResponse(by, none)).Value!;
             var section = now.Sections[random.Next(now.Sections.Length)];
             var (what, refusal) = (now.State, random.Next(12)) switch
             {
@@ -96,7 +96,7 @@ public class ManyCentresAtOnce
                 (_, 9) => (
                     "move",
                     (
-                        await consultation.Change(
+                        await consultation.Edit(
                             Does(Leader(centres[0])),
                             null,
                             new(
@@ -169,7 +169,7 @@ public class ManyCentresAtOnce
 
     /// <summary>The amendment that was proposed last, which somebody else may decide meanwhile.</summary>
     private static async Task<int> Open(IConsultationGrain consultation) =>
-        (await consultation.Amendments(Leader(centres[0]), AmendmentState.Open, 0, 1000, none)).Value is [.., var last]
+        (await consultation.ListAmendments(Leader(centres[0]), AmendmentState.Open, 0, 1000, none)).Value is [.., var last]
             ? last.Id
             : 1;
 
@@ -188,7 +188,7 @@ public class ManyCentresAtOnce
                 .GiveVerdict(
                     Does(Leader(centre)),
                     centre,
-                    Signs((await consultation.Response(Leader(centre), none)).Value!),
+                    Signs((await consultation.GetResponse(Leader(centre), none)).Value!),
                     none
                 )
                 .Succeeds();
@@ -207,12 +207,12 @@ public class ManyCentresAtOnce
     private static async Task AssertFileMatchesSignedText(IGrainFactory grains)
     {
         var file = Encoding.UTF8.GetString(
-            (await grains.Consultation(id).SubmittedFile(Caller.Public, none)).Value!.Content.AsSpan()
+            (await grains.Consultation(id).GetSubmittedFile(Caller.Public, none)).Value!.Content.AsSpan()
         );
-        foreach (var section in (await grains.Consultation(id).Response(Leader(centres[1]), none)).Value!.Sections)
+        foreach (var section in (await grains.Consultation(id).GetResponse(Leader(centres[1]), none)).Value!.Sections)
         {
             Assert.Contains(
-                (await grains.Consultation(id).Section(Leader(centres[1]), section.Number, none)).Value!.Text.TrimEnd(),
+                (await grains.Consultation(id).GetSection(Leader(centres[1]), section.Number, none)).Value!.Text.TrimEnd(),
                 file,
                 StringComparison.Ordinal
             );
@@ -225,7 +225,7 @@ public class ManyCentresAtOnce
         {
             await grains
                 .Centre(centre)
-                .Put(
+                .SaveProfile(
                     Does(Caller.System),
                     new(CentreKind.Regional, centre.Value, null, null, null, null, [], [], null),
                     none

@@ -28,7 +28,7 @@ public class OrderingRefusalsOfAJointText(RunningGateway gateway)
     public async Task a_verdict_is_checked_for_date_signer_headline_and_closed_centre_in_that_order()
     {
         var grain = await Create(TextStage.Ready);
-        var response = await grain.Response(Example.Leader(_party), none);
+        var response = await grain.GetResponse(Example.Leader(_party), none);
         var read = response.Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash));
         GivenVerdict yes = new(Verdict.Sign, Except: [], Text: null, [.. read]);
         var outdated = yes with { Title = "En annen sak" };
@@ -71,9 +71,9 @@ public class OrderingRefusalsOfAJointText(RunningGateway gateway)
 
         await AssertRefused(
             NoTitle,
-            grain.Change(By(_lead), basedOn: null, toForeignNetwork with { Title = "" }, none)
+            grain.Edit(By(_lead), basedOn: null, toForeignNetwork with { Title = "" }, none)
         );
-        await AssertRefused(NotYourNetwork, grain.Change(By(_lead), basedOn: null, toForeignNetwork, none));
+        await AssertRefused(NotYourNetwork, grain.Edit(By(_lead), basedOn: null, toForeignNetwork, none));
         await AssertRefused(UnknownLanguage, grain.BeginResponse(By(_lead), foreign with { Language = "xx" }, none));
         await AssertRefused(NotYourNetwork, grain.BeginResponse(By(_lead), foreign, none));
         await AssertRefused(CentreRefusals.Closed, grain.BeginResponse(By(_lead), response, none));
@@ -98,8 +98,8 @@ public class OrderingRefusalsOfAJointText(RunningGateway gateway)
         );
         await AssertRefused(NoAmendment, grain.RejectAmendment(By(_lead), id: 9, longLine, none));
         await AssertRefused(tooLong, grain.RejectAmendment(By(_lead), id: 1, longLine, none));
-        await AssertRefused(NoSuchText, grain.Redact(By(_lead), redaction with { Number = 9 }, none));
-        await AssertRefused(tooLong, grain.Redact(By(_lead), redaction, none));
+        await AssertRefused(NoSuchText, grain.RedactResponse(By(_lead), redaction with { Number = 9 }, none));
+        await AssertRefused(tooLong, grain.RedactResponse(By(_lead), redaction, none));
         await AssertRefused(NotTheLead, grain.ReturnToDrafting(By(_party), longLine, none));
         await AssertRefused(tooLong, grain.ReturnToDrafting(By(_lead), longLine, none));
         await Succeeds(grain.AbandonResponse(By(_lead), "For sent", none));

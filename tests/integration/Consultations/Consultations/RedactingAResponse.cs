@@ -47,13 +47,13 @@ public class RedactingAResponse
 
         Assert.Equal(
             "response.not_lead",
-            (await consultation.Redact(Does(varres), new(ResponsePart.Comment, 2, null, null, "Navn"), none))
+            (await consultation.RedactResponse(Does(varres), new(ResponsePart.Comment, 2, null, null, "Navn"), none))
                 .Refusal
                 ?.Code
         );
         Assert.Equal(
             "response.not_found",
-            (await consultation.Redact(Does(sagatun), new(ResponsePart.Comment, 2, null, null, "Navn"), none))
+            (await consultation.RedactResponse(Does(sagatun), new(ResponsePart.Comment, 2, null, null, "Navn"), none))
                 .Refusal
                 ?.Code
         );
@@ -75,7 +75,7 @@ public class RedactingAResponse
                 .Refusal
                 ?.Code
         );
-        Assert.Empty(Done(await consultation.Amendment(Reader(varres), open, none)).Runs);
+        Assert.Empty(Done(await consultation.GetAmendment(Reader(varres), open, none)).Runs);
         Done(await Redact(consultation, ResponsePart.Amendment, open));
         Assert.Equal(
             "amendment.decided",
@@ -89,20 +89,20 @@ public class RedactingAResponse
                 .Refusal
                 ?.Code
         );
-        Assert.All(Done(await consultation.Amendments(Reader(varres), null, 0, 9, none)), it =>
+        Assert.All(Done(await consultation.ListAmendments(Reader(varres), null, 0, 9, none)), it =>
             Assert.Equal((AmendmentState.Rejected, ""), (it.State, it.Amendment.Text))
         );
 
         Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
-        Assert.Equal(("", ""), Text(Done(await consultation.SectionAtVersion(Reader(varres), 1, 1, none))));
-        Assert.Equal(("En fortalte", Clean), Text(Done(await consultation.Section(Reader(varres), 1, none))));
+        Assert.Equal(("", ""), Text(Done(await consultation.GetSectionAtVersion(Reader(varres), 1, 1, none))));
+        Assert.Equal(("En fortalte", Clean), Text(Done(await consultation.GetSection(Reader(varres), 1, none))));
         Assert.Equal(
             ["", "", "Enig\n"],
-            Done(await consultation.Comments(Reader(varres), 1, 0, 9, none)).Select(it => it.Text)
+            Done(await consultation.ListComments(Reader(varres), 1, 0, 9, none)).Select(it => it.Text)
         );
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
         await silo.Get<ReadModelRebuild>().Rebuild(none);
-        Assert.Equal(("", ""), Text(Done(await consultation.SectionAtVersion(Reader(varres), 1, 1, none))));
+        Assert.Equal(("", ""), Text(Done(await consultation.GetSectionAtVersion(Reader(varres), 1, 1, none))));
 
         // The same words can be written again.
         Assert.Equal(
@@ -148,7 +148,7 @@ public class RedactingAResponse
                 (await Redact(consultation, ResponsePart.Section, 1, 1)).Refusal?.Code
             );
             var verdicts = Done(
-                await consultation.Redact(Does(kbt), new(ResponsePart.Verdict, null, null, varres, "Navn"), none)
+                await consultation.RedactResponse(Does(kbt), new(ResponsePart.Verdict, null, null, varres, "Navn"), none)
             ).Verdicts;
             Assert.Equal("Vi er uenige.\n", verdicts[1].Text);
             var submission = Done(
@@ -161,14 +161,14 @@ public class RedactingAResponse
             await silo.Grains.Teller($"consultation/h:{consultation.GetPrimaryKeyString()[2..]}").DispatchOutbox(none);
             Assert.Contains(Name, await File(consultation), StringComparison.Ordinal);
 
-            var outside = await consultation.SectionVersions(Reader(sagatun), 1, 0, 9, none);
+            var outside = await consultation.ListSectionVersions(Reader(sagatun), 1, 0, 9, none);
             Assert.Equal("response.not_found", outside.Refusal?.Code);
             Done(await Redact(consultation, ResponsePart.Section, 1, 1));
 
-            Assert.Equal(submission.Revision + 1, Done(await consultation.Submission(Caller.Public, none)).Revision);
+            Assert.Equal(submission.Revision + 1, Done(await consultation.GetSubmission(Caller.Public, none)).Revision);
             Assert.Equal(
                 "submission.file_redacted",
-                (await consultation.SubmittedFile(Caller.Public, none)).Refusal?.Code
+                (await consultation.GetSubmittedFile(Caller.Public, none)).Refusal?.Code
             );
             var left = await File(consultation);
             Assert.DoesNotContain(Name, left, StringComparison.Ordinal);
@@ -188,7 +188,7 @@ public class RedactingAResponse
 
     private static async Task<string> File(IConsultationGrain consultation) =>
         Encoding.UTF8.GetString(
-            Done(await consultation.Export(Caller.Public, ResponseFormat.Markdown, none)).Content.AsSpan()
+            Done(await consultation.GetResponseFile(Caller.Public, ResponseFormat.Markdown, none)).Content.AsSpan()
         );
 
     private static Task<Outcome<ResponseView>> Redact(
@@ -196,7 +196,7 @@ public class RedactingAResponse
         ResponsePart part,
         int? number = null,
         int? version = null
-    ) => consultation.Redact(Does(kbt), new(part, number, version, null, "Et navn"), none);
+    ) => consultation.RedactResponse(Does(kbt), new(part, number, version, null, "Et navn"), none);
 
     private static async Task<IConsultationGrain> Begun(SiloHost silo, string title, params string[] texts)
     {
@@ -206,7 +206,7 @@ public class RedactingAResponse
             Done(
                 await silo
                     .Grains.Centre(centre)
-                    .Put(
+                    .SaveProfile(
                         byOperator,
                         new(
                             NetworkBackend.Centres.CentreKind.Regional,

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Feeds;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Updates;
@@ -38,39 +38,39 @@ public class SendingIt
         {
             await Ready(silo.Grains);
             var grain = silo.Grains.Consultation(id);
-            var before = (await grain.Export(Editor(kbt), ResponseFormat.Markdown, none)).Value!;
-            Assert.Equal(before.Hash, (await grain.Export(Editor(varres), ResponseFormat.Markdown, none)).Value!.Hash);
+            var before = (await grain.GetResponseFile(Editor(kbt), ResponseFormat.Markdown, none)).Value!;
+            Assert.Equal(before.Hash, (await grain.GetResponseFile(Editor(varres), ResponseFormat.Markdown, none)).Value!.Hash);
             Assert.Equal(
                 "response.not_found",
-                (await grain.Export(Editor(sagatun), ResponseFormat.Markdown, none)).Refusal?.Code
+                (await grain.GetResponseFile(Editor(sagatun), ResponseFormat.Markdown, none)).Refusal?.Code
             );
 
             submission = (await grain.SubmitAndSend(Does(kbt), sent, none)).Value!;
-            markdown = (await grain.Export(Caller.Public, ResponseFormat.Markdown, none)).Value!;
+            markdown = (await grain.GetResponseFile(Caller.Public, ResponseFormat.Markdown, none)).Value!;
             Assert.Equal("response.is_submitted", (await grain.SubmitAndSend(Does(kbt), sent, none)).Refusal?.Code);
             await AssertAnnounced(silo.Grains, submission);
         }
 
         await using var again = await SiloHost.Start(database);
         var consultation = again.Grains.Consultation(id);
-        var file = (await consultation.SubmittedFile(Caller.Public, none)).Value!;
+        var file = (await consultation.GetSubmittedFile(Caller.Public, none)).Value!;
         Assert.Equal(submission.Hash.Value, Convert.ToHexStringLower(SHA256.HashData(file.Content.AsSpan())));
         Assert.Equal(submission.Bytes, file.Content.Length);
-        Assert.Equal(file.Hash, (await consultation.Export(Caller.Public, ResponseFormat.Html, none)).Value!.Hash);
+        Assert.Equal(file.Hash, (await consultation.GetResponseFile(Caller.Public, ResponseFormat.Html, none)).Value!.Hash);
         Assert.Equal(
             markdown.Hash,
-            (await consultation.Export(Caller.Public, ResponseFormat.Markdown, none)).Value!.Hash
+            (await consultation.GetResponseFile(Caller.Public, ResponseFormat.Markdown, none)).Value!.Hash
         );
-        Assert.Equal(id, (await again.Grains.ConsultationQueries.OfFile(submission.Hash, none)).Value);
+        Assert.Equal(id, (await again.Grains.ConsultationQueries.GetIdBySubmittedFile(submission.Hash, none)).Value);
         Assert.Equal(
             "submission.unknown_file",
-            (await again.Grains.ConsultationQueries.OfFile(new(new string('0', 64)), none)).Refusal?.Code
+            (await again.Grains.ConsultationQueries.GetIdBySubmittedFile(new(new string('0', 64)), none)).Refusal?.Code
         );
         Assert.Equal(
             (null, "Mottatt"),
             (
-                (await consultation.Submission(Caller.Public, none)).Value!.Receipt,
-                (await consultation.Submission(Editor(varres), none)).Value!.Receipt
+                (await consultation.GetSubmission(Caller.Public, none)).Value!.Receipt,
+                (await consultation.GetSubmission(Editor(varres), none)).Value!.Receipt
             )
         );
         await AssertAnnounced(again.Grains, submission);
@@ -84,11 +84,11 @@ public class SendingIt
         await Ready(silo.Grains);
         var grain = silo.Grains.Consultation(id);
         await grain.SubmitAndSend(Does(kbt), sent with { Format = ResponseFormat.Markdown }, none).Succeeds();
-        var text = Encoding.UTF8.GetString((await grain.SubmittedFile(Caller.Public, none)).Value!.Content.AsSpan());
-        foreach (var section in (await grain.Response(Editor(kbt), none)).Value!.Sections)
+        var text = Encoding.UTF8.GetString((await grain.GetSubmittedFile(Caller.Public, none)).Value!.Content.AsSpan());
+        foreach (var section in (await grain.GetResponse(Editor(kbt), none)).Value!.Sections)
         {
             Assert.Contains(
-                (await grain.Section(Editor(kbt), section.Number, none)).Value!.Text.TrimEnd(),
+                (await grain.GetSection(Editor(kbt), section.Number, none)).Value!.Text.TrimEnd(),
                 text,
                 StringComparison.Ordinal
             );
@@ -118,7 +118,7 @@ public class SendingIt
         Assert.All(outcomes.Where(it => !it.Succeeded), it =>
             Assert.Matches("^response.(file_fixed|is_submitted)$", it.Refusal!.Code)
         );
-        Assert.Equal(submission.Hash, (await silo.Grains.Consultation(id).Submission(Caller.Public, none)).Value!.Hash);
+        Assert.Equal(submission.Hash, (await silo.Grains.Consultation(id).GetSubmission(Caller.Public, none)).Value!.Hash);
         Assert.Single(
             await silo.Get<IReadModel>()
                 .Query(
@@ -177,7 +177,7 @@ public class SendingIt
         Assert.Equal([bikuben, varres], submitted.Signatories.Select(it => it.Centre));
         foreach (var format in Enum.GetValues<ResponseFormat>())
         {
-            var file = (await grain.Export(Caller.Public, format, none)).Value!.Content;
+            var file = (await grain.GetResponseFile(Caller.Public, format, none)).Value!.Content;
             var text = Encoding.UTF8.GetString(file.AsSpan()); // also of a .docx, whose parts are stored as they are
             Assert.Contains("Senteret varres", text, StringComparison.Ordinal);
             Assert.DoesNotContain("Senteret kbt", text, StringComparison.Ordinal);
@@ -239,18 +239,18 @@ public class SendingIt
         await using var silo = await SiloHost.Start(database);
         await Ready(silo.Grains);
         await silo.Grains.Consultation(id).SubmitAndSend(Does(kbt), sent, none).Succeeds();
-        var all = (await silo.Grains.CentreQueries.Notices(Editor(bikuben), bikuben, null, 100, none)).Value;
+        var all = (await silo.Grains.CentreQueries.ListNotices(Editor(bikuben), bikuben, null, 100, none)).Value;
         Assert.Equal(
             ["response.begun", "response.signing", "response.ready", "response.submitted"],
             all.Select(it => it.Type)
         );
         var rest = (
-            await silo.Grains.CentreQueries.Notices(Editor(bikuben), bikuben, new(all[1].Seq, all[1].Type), 2, none)
+            await silo.Grains.CentreQueries.ListNotices(Editor(bikuben), bikuben, new(all[1].Seq, all[1].Type), 2, none)
         ).Value;
         Assert.Equal(all.Skip(2).Take(2).Select(it => it.Seq), rest.Select(it => it.Seq));
         Assert.Equal(
             "notice.not_your_centre",
-            (await silo.Grains.CentreQueries.Notices(Editor(kbt), bikuben, null, 100, none)).Refusal?.Code
+            (await silo.Grains.CentreQueries.ListNotices(Editor(kbt), bikuben, null, 100, none)).Refusal?.Code
         );
     }
 
@@ -287,7 +287,7 @@ public class SendingIt
         {
             Assert.Equal(
                 times,
-                (await grains.FeedQueries.Page(feed, long.MaxValue, 100, none)).Count(it =>
+                (await grains.FeedQueries.ListEntries(feed, long.MaxValue, 100, none)).Count(it =>
                     it.Update == submission.Update
                 )
             );
@@ -341,7 +341,7 @@ public class SendingIt
         {
             await grains
                 .Centre(centre)
-                .Put(
+                .SaveProfile(
                     new(Caller.System, $"centre-{centre}", ""),
                     new(
                         NetworkBackend.Centres.CentreKind.Regional,

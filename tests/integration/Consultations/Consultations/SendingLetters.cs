@@ -19,7 +19,7 @@ internal static class SendingLetters
         CancellationToken cancellation
     )
     {
-        var made = await grain.Submit(command, submission, cancellation);
+        var made = await grain.SubmitResponse(command, submission, cancellation);
         if (!made.Succeeded)
         {
             return made;

@@ -46,7 +46,7 @@ public sealed class UpgradingWithATimetable
 
         await using var upgraded = await SiloHost.Start(database, null, new SetClock(Noon).Set);
 
-        var response = AssertSucceeded(await upgraded.Grains.Consultation(frozen).Response(Reader(Varres), none));
+        var response = AssertSucceeded(await upgraded.Grains.Consultation(frozen).GetResponse(Reader(Varres), none));
         Assert.Equal(
             (ResponseState.Drafting, true, new DateOnly(2026, 5, 22)),
             (response.State, response.LeadFinishes, response.ReplyBy)

@@ -20,7 +20,7 @@ public class WaitingForASignature
         async Task<string[]> Waiting() =>
             [
                 .. InASilo
-                    .AssertSucceeded(await silo.Grains.WaitingQueries.List(Reader(Varres), Varres, null, 10, none))
+                    .AssertSucceeded(await silo.Grains.StaffTaskQueries.List(Reader(Varres), Varres, null, 10, none))
                     .Select(it => $"{it.Type} {it.Consultation} {it.Deadline:O}"),
             ];
         NewResponse response = new(
@@ -44,7 +44,7 @@ public class WaitingForASignature
         string[] one = [$"response.signature con-aaaaaaaaaaaa {stop:O}"];
         Assert.Equal(one, await Waiting());
 
-        Assert.Equal(Varres, Assert.Single(await consultation.RemovableParties(Editor(Kbt), none)));
+        Assert.Equal(Varres, Assert.Single(await consultation.ListRemovableParties(Editor(Kbt), none)));
         await consultation.GiveVerdict(Varres);
         Assert.Empty(await Waiting());
 

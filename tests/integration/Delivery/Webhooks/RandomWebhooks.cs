@@ -61,7 +61,7 @@ public class RandomWebhooks
                         var centre = $"centre-{chance.Next(4)}";
                         await silo
                             .Grains.Centre(new(centre))
-                            .Put(
+                            .SaveProfile(
                                 new(system, $"change-{step}", ""),
                                 new(CentreKind.Regional, $"Navn {step}", null, null, null, null, [], [], null),
                                 none
@@ -72,7 +72,7 @@ public class RandomWebhooks
             }
 
             receiver.Answers = _ => Task.FromResult(204);
-            var last = await silo.Grains.ChangeQueries.Last(none);
+            var last = await silo.Grains.ChangeQueries.GetLastPosition(none);
             await Waiting.Until(async () =>
             {
                 clock.Now += TimeSpan.FromMinutes(20); // all that waits is due before long

@@ -46,8 +46,8 @@ internal sealed class RegistrationSubscriber(RunningGateway gateway, Receiver re
     {
         var grains = gateway.Services.GetRequiredService<IGrainFactory>();
         var queued = await gateway.Services.GetRequiredService<RegistrationChanges>().ListActivities(default);
-        await Task.WhenAll(queued.Select(it => grains.Activity(it).ReportRegistrationChanges(default)));
-        await grains.Webhook(new WebhookId(webhook.Split('/')[^1])).Deliver(default);
+        await Task.WhenAll(queued.Select(it => grains.Activity(it).QueueRegistrationWebhooks(default)));
+        await grains.Webhook(new WebhookId(webhook.Split('/')[^1])).DeliverDueMessages(default);
         var pending = await key.Get($"{webhook}/deliveries?state=pending&limit=1").IsStatus(200);
         return queued.IsEmpty && !pending.Items.Any();
     }

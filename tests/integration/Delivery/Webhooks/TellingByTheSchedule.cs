@@ -68,7 +68,7 @@ public class TellingByTheSchedule
         );
         Assert.Equal(
             id,
-            Assert.Single((await silo.Grains.CentreQueries.Notices(editor, kbt, null, 10, none)).Value).Webhook
+            Assert.Single((await silo.Grains.CentreQueries.ListNotices(editor, kbt, null, 10, none)).Value).Webhook
         );
     }
 
@@ -86,7 +86,7 @@ public class TellingByTheSchedule
         {
             await Waiting.Until(async () =>
             {
-                await silo.Grains.Webhook(id).Deliver(none);
+                await silo.Grains.Webhook(id).DeliverDueMessages(none);
                 return (await Only(silo)).Attempts == attempts;
             });
             clock.Now += TimeSpan.FromDays(7);
@@ -176,7 +176,7 @@ public class TellingByTheSchedule
 
         // Told again at somebody's wish, it has what waits for it told as well, though the clock stands still.
         receiver.Answers = _ => Task.FromResult(204);
-        await silo.Grains.Webhook(id).Replay(editor, (await All(silo))[1].Id, none).Succeeds();
+        await silo.Grains.Webhook(id).ReplayDelivery(editor, (await All(silo))[1].Id, none).Succeeds();
         await Waiting.Until(() => receiver.Told.Count == 2);
         Assert.Equal(receiver.Told.Select(it => it.Seq).Order(), receiver.Told.Select(it => it.Seq));
     }
@@ -192,7 +192,7 @@ public class TellingByTheSchedule
         await Registered(silo, receiver);
         await Changes(silo, "En");
         await Waiting.Until(async () => (await Only(silo)).Attempts == 1);
-        await silo.Grains.Webhook(id).Change(new(editor, "disable", ""), new(null, null, true), none).Succeeds();
+        await silo.Grains.Webhook(id).Edit(new(editor, "disable", ""), new(null, null, true), none).Succeeds();
         clock.Now = begin + TimeSpan.FromDays(29);
         Assert.Equal(DeliveryState.Pending, (await Only(silo)).State);
         clock.Now = begin + TimeSpan.FromDays(31);
@@ -222,7 +222,7 @@ public class TellingByTheSchedule
 
         // The clock stands still.
         receiver.Answers = _ => Task.FromResult(204);
-        Assert.Equal(DeliveryState.Delivered, (await silo.Grains.Webhook(id).Test(editor, none)).Value!.State);
+        Assert.Equal(DeliveryState.Delivered, (await silo.Grains.Webhook(id).SendTestEvent(editor, none)).Value!.State);
         await Waiting.Until(() => receiver.Told.Count == 3);
         Assert.Null((await Webhook(silo)).PausedUntil);
     }
@@ -302,7 +302,7 @@ public class TellingByTheSchedule
     private static async Task Changes(SiloHost silo, string name, string centre = "kbt") =>
         await silo
             .Grains.Centre(new(centre))
-            .Put(
+            .SaveProfile(
                 new(Caller.System, $"centre-{name}", ""),
                 new(CentreKind.Regional, name, null, null, null, null, [], [], null),
                 none
@@ -314,5 +314,5 @@ public class TellingByTheSchedule
         ?? new("", 0, "", "", "", DeliveryState.Pending, default, 0, null, null, null, null, null);
 
     private static async Task<DeliveryView[]> All(SiloHost silo) =>
-        [.. (await silo.Grains.Webhook(id).Deliveries(editor, null, null, 100, none)).Value];
+        [.. (await silo.Grains.Webhook(id).ListDeliveries(editor, null, null, 100, none)).Value];
 }

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Desk.Walks;
@@ -104,7 +104,7 @@ public class SendingOfferedForms(AgeingSessions gateway)
             await gateway.Operator.Put($"/v1/updates/{id}/schedule", new { publishAt }, IfMatch.Any).IsStatus(200);
         }
 
-        var update = Grains.Update(new(id)).AsReference<IActsWhenDue>();
+        var update = Grains.Update(new(id)).AsReference<IHasDeadlines>();
         return (
             stage,
             new($"saker/{id}", [publishAt.AddMinutes(1), publishAt.AddDays(40)], () => update.RunDueWork(default))

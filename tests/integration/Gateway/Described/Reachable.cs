@@ -4,9 +4,9 @@ using Microsoft.AspNetCore.Http;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Architecture;
-using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.Gateway.Described;
 
@@ -61,7 +61,7 @@ internal sealed class Reachable
     /// <summary>
     /// Code in the grains that returns one of these has no way to pass on the refusals that it meets.
     /// </summary>
-    private static readonly Type[] resultsWithoutRefusal = [typeof(Task<bool>), typeof(Task<IEnumerable<WaitingTask>>)];
+    private static readonly Type[] resultsWithoutRefusal = [typeof(Task<bool>), typeof(Task<IEnumerable<StaffTask>>)];
 
     /// <summary>Views that depend on the rules of writes, and their flags.</summary>
     private static readonly Type?[] viewResults =
@@ -69,7 +69,7 @@ internal sealed class Reachable
         typeof(bool),
         typeof(RegistrationView),
         typeof(Task<ResponseView>),
-        typeof(Task<AmendmentShown>),
+        typeof(Task<AmendmentWithDiff>),
     ];
 
     private readonly Dictionary<Type, ImmutableArray<InterfaceMapping>> _implementations = [];

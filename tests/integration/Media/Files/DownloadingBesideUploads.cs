@@ -28,7 +28,7 @@ public class DownloadingBesideUploads
 
         // More than there are activations.
         var uploads = Task.WhenAll(
-            Enumerable.Range(0, 2 * Environment.ProcessorCount).Select(it => files.Write(upload, it, [1], none))
+            Enumerable.Range(0, 2 * Environment.ProcessorCount).Select(it => files.WriteUploadPart(upload, it, [1], none))
         );
         await Waiting.Until(async () =>
             (
@@ -41,8 +41,8 @@ public class DownloadingBesideUploads
             ).Length > 0
         );
 
-        Assert.NotNull(await files.Serve(Editor(Sagatun), file, null, none));
-        Assert.Equal(content[..FileParts.Size], await files.Part(file, 0, none));
+        Assert.NotNull(await files.GetServedFile(Editor(Sagatun), file, null, none));
+        Assert.Equal(content[..FileParts.Size], await files.GetPart(file, 0, none));
         Assert.False(uploads.IsCompleted);
         await Execute(other, "ROLLBACK");
         await uploads;

@@ -72,13 +72,13 @@ internal static class ErasedFiles
         );
         Assert.Empty(await Found(silo, OfPage));
         Assert.Equal(update.Value, Assert.Single(await Found(silo, Newest)));
-        Assert.Equal(newest, (await silo.Grains.FileQueries.Serve(Caller.Public, old, null, default))!.File.Id);
-        Assert.Null(await silo.Grains.FileQueries.Serve(Caller.Public, ofPage, null, default));
+        Assert.Equal(newest, (await silo.Grains.FileQueries.GetServedFile(Caller.Public, old, null, default))!.File.Id);
+        Assert.Null(await silo.Grains.FileQueries.GetServedFile(Caller.Public, ofPage, null, default));
         Assert.Empty((await silo.Grains.Page(page).Get(default)).Value!.Files);
     }
 
     private static async Task<IEnumerable<string>> Found(SiloHost silo, string word) =>
-        (await silo.Grains.SearchQueries.Find(Caller.Public, new() { Words = word }, null, 9, default)).Select(it =>
+        (await silo.Grains.SearchQueries.ListMatches(Caller.Public, new() { Words = word }, null, 9, default)).Select(it =>
             it.Id
         );
 }

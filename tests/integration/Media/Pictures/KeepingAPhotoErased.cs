@@ -40,7 +40,7 @@ public class KeepingAPhotoErased
         await using (var silo = await ErasedStory.StartRestored(database))
         {
             await AssertCopyIsErased(silo);
-            Assert.Equal(Sagatun, await silo.Grains.Picture(first).FindOwner(default));
+            Assert.Equal(Sagatun, await silo.Grains.Picture(first).GetOwner(default));
         }
     }
 
@@ -83,7 +83,7 @@ public class KeepingAPhotoErased
 
     private static async Task AssertCopyIsErased(SiloHost silo)
     {
-        Assert.Null(await silo.Grains.PictureQueries.File(copy, width: 480, default));
+        Assert.Null(await silo.Grains.PictureQueries.GetFile(copy, width: 480, default));
         Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Holberg"));
         Assert.Equal(PictureRefusals.Erased, (await Store(silo, later)).Refusal);
     }

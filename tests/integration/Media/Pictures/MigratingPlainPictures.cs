@@ -44,7 +44,7 @@ public class MigratingPlainPictures
         await using var silo = await SiloHost.Start(fresh);
         foreach (var (width, expected) in new[] { (1, small), (480, small), (481, large), (4000, large) })
         {
-            var found = await silo.Grains.PictureQueries.File(picture, width, default);
+            var found = await silo.Grains.PictureQueries.GetFile(picture, width, default);
             Assert.Equal((expected.Width, expected.Height), (found!.Width, found.Height));
             Assert.Equal(expected.Content.ToArray(), found.Content.ToArray());
         }

@@ -19,7 +19,7 @@ public class RememberingWhatShowsAPicture
         await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         var there = silo.Grains.Picture(picture);
-        async Task<PictureAudience> Audience() => (await silo.Grains.PictureQueries.Audiences([picture], none))[0];
+        async Task<PictureAudience> Audience() => (await silo.Grains.PictureQueries.ListAudiences([picture], none))[0];
         await there.Store(By("store"), Sagatun, new("Kari"), [new(480, 360, [1, 2, 3])], none).Succeeds();
         Assert.Equal(PictureAudience.Nobody, await Audience());
 
@@ -40,7 +40,7 @@ public class RememberingWhatShowsAPicture
         Assert.Equal(PictureAudience.Staff, await Audience());
         await Task.WhenAll(items.Select(async (it, i) => await it.Publish(By($"publish-{i}"), none).Succeeds()));
         Assert.Equal(PictureAudience.Everybody, await Audience());
-        await there.Describe(By("describe"), new("En deltaker"), none).Succeeds();
+        await there.SetCaption(By("describe"), new("En deltaker"), none).Succeeds();
         Assert.Equal("picture.described", await LastChange(silo));
 
         await items[0].Revise(By("take"), new(null, null, null, null, null, HasNoPicture: true), none).Succeeds();
@@ -68,7 +68,7 @@ public class RememberingWhatShowsAPicture
         await photo.Store(By("store"), Sagatun, new("Bålet"), [new(480, 360, [1, 2, 3])], none).Succeeds();
         await update.CreateDraft(By("draft"), draft, none).Succeeds();
         await update.Publish(By("publish"), none).Succeeds();
-        await photo.Describe(By("describe"), new("Kari ved bålet"), none).Succeeds();
+        await photo.SetCaption(By("describe"), new("Kari ved bålet"), none).Succeeds();
         await update.Revise(By("take"), new(null, null, null, null, null, HasNoPicture: true), none).Succeeds();
 
         await update.EraseEarlierRevisions(By("erase"), revision: null, none).Succeeds();
@@ -83,7 +83,7 @@ public class RememberingWhatShowsAPicture
     }
 
     private static async Task<string> LastChange(SiloHost silo) =>
-        (await silo.Grains.ChangeQueries.After(await silo.Grains.ChangeQueries.Last(none) - 1, [], 10, none))[^1].Type;
+        (await silo.Grains.ChangeQueries.ListPublicAfter(await silo.Grains.ChangeQueries.GetLastPosition(none) - 1, [], 10, none))[^1].Type;
 
     private static Command By(string id) => new(Editor(Sagatun), id, "");
 }

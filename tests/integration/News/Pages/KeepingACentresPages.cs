@@ -16,7 +16,7 @@ public class KeepingACentresPages
         Command command = new(Caller.System, "bring", "");
         await silo
             .Grains.Page(page)
-            .Bring(command, sagatun, [new("nb", "Kontakt", "Spør etter kvedarøkt laks.")], default)
+            .Import(command, sagatun, [new("nb", "Kontakt", "Spør etter kvedarøkt laks.")], default)
             .Succeeds();
         await silo.Get<IEventStore>()
             .Write(
@@ -28,9 +28,9 @@ public class KeepingACentresPages
                 default
             );
 
-        Assert.Equal(page, Assert.Single(await silo.Grains.PageQueries.OfCentre(sagatun, 9, default)).Id);
-        Assert.Empty(await silo.Grains.PageQueries.OfCentre(null, 9, default));
-        var things = await silo.Grains.SearchQueries.Find(
+        Assert.Equal(page, Assert.Single(await silo.Grains.PageQueries.ListByCentre(sagatun, 9, default)).Id);
+        Assert.Empty(await silo.Grains.PageQueries.ListByCentre(null, 9, default));
+        var things = await silo.Grains.SearchQueries.ListMatches(
             Caller.Public,
             new() { Words = "kvedarøkt" },
             null,
@@ -40,12 +40,12 @@ public class KeepingACentresPages
         Assert.Equal(page.Value, Assert.Single(things).Id);
         Assert.Equal(
             page.Path,
-            await silo.Grains.PageQueries.MovedTo("/Kontakt/", "gammel.example", isOnlyOfHost: true, default)
+            await silo.Grains.PageQueries.GetRedirectTarget("/Kontakt/", "gammel.example", isOnlyOfHost: true, default)
         );
-        Assert.Null(await silo.Grains.PageQueries.MovedTo("/kontakt", "nettverk.example", isOnlyOfHost: true, default));
+        Assert.Null(await silo.Grains.PageQueries.GetRedirectTarget("/kontakt", "nettverk.example", isOnlyOfHost: true, default));
         Assert.Equal(
             "/feeds/all.rss",
-            await silo.Grains.PageQueries.MovedTo("/feed/atom/", "nettverk.example", isOnlyOfHost: false, default)
+            await silo.Grains.PageQueries.GetRedirectTarget("/feed/atom/", "nettverk.example", isOnlyOfHost: false, default)
         );
     }
 }

@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Intake;
+using NetworkBackend.Formats.FeedParsing.Recognising;
+using NetworkBackend.Imports;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Sources;
 using NetworkBackend.Sources.Recognising;
@@ -49,7 +50,7 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
                 await Gateway
                     .Services.GetRequiredService<IGrainFactory>()
                     .Intake(new(Centre))
-                    .Take(
+                    .ImportItem(
                         new(
                             id,
                             [.. known],

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
 using NetworkBackend.Recommendations;
@@ -88,8 +88,8 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
             "text.too_long",
             page.Revise(asOperator, new PageChange([text], ErasesEarlier: true), default)
         );
-        await AssertRefused("page.not_editor", page.Versions(By(Owner).By, long.MaxValue, limit: 1, default));
-        await AssertRefused("page.not_found", page.Versions(Caller.System, long.MaxValue, limit: 1, default));
+        await AssertRefused("page.not_editor", page.ListVersions(By(Owner).By, long.MaxValue, limit: 1, default));
+        await AssertRefused("page.not_found", page.ListVersions(Caller.System, long.MaxValue, limit: 1, default));
     }
 
     [Fact]
@@ -106,13 +106,13 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
         await AssertRefused(unknownLanguage, source.Register(By(Owner), longDraft with { Language = "de" }, default));
         await AssertRefused("text.too_long", source.Register(By(Owner), longDraft, default));
         await Succeeds(source.Register(registration, valid, default));
-        await Succeeds(source.Change(By(Owner), resume with { IsStopped = true }, default));
+        await Succeeds(source.Edit(By(Owner), resume with { IsStopped = true }, default));
         await Close(Owner);
 
         await AssertRefused("centre.closed", source.Register(registration, valid, default));
-        await AssertRefused(unknownLanguage, source.Change(By(Owner), longChange with { Language = "de" }, default));
-        await AssertRefused("text.too_long", source.Change(By(Owner), longChange, default));
-        await AssertRefused("centre.closed", source.Change(By(Owner), resume, default));
+        await AssertRefused(unknownLanguage, source.Edit(By(Owner), longChange with { Language = "de" }, default));
+        await AssertRefused("text.too_long", source.Edit(By(Owner), longChange, default));
+        await AssertRefused("centre.closed", source.Edit(By(Owner), resume, default));
     }
 
     [Fact]
@@ -132,13 +132,13 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
         await AssertRefused("text.too_long", See(tooLong));
 
         Task<Outcome<RecommendationsView>> Write(WrittenRecommendation written) =>
-            list.Write(By(Owner), [written], default);
+            list.ReplaceRecommendations(By(Owner), [written], default);
 
         Task<Outcome<RecommendationsView>> Answer(ServiceAnswer answer, string text) =>
-            list.Answer(By(Owner), number: 1, new(answer, text, Again: null), erasesEarlier: false, default);
+            list.RecordAnswer(By(Owner), number: 1, new(answer, text, Again: null), erasesEarlier: false, default);
 
         Task<Outcome<RecommendationsView>> See(string text) =>
-            list.See(By(Owner), number: 1, text, again: null, erasesEarlier: false, default);
+            list.RecordFollowUp(By(Owner), number: 1, text, again: null, erasesEarlier: false, default);
     }
 
     private async Task<UpdateId> Drafted(UpdateDraft draft)

@@ -2,13 +2,13 @@ using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Conventions;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Site;
 using NetworkBackend.Tests.Sources;
 using NetworkBackend.Tests.Sources.WordPress;
-using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.Updates;
 
@@ -41,7 +41,7 @@ public sealed class ChangingAnEditedOriginal(RunningGateway gateway) : NewsFromS
         await Gateway.Public.Get(path).IsStatus(410);
         Assert.Empty(await ReadFeedUpdateIds());
         Assert.Empty((await Gateway.Public.Get($"/v1/search?q={_name}")).Items);
-        Assert.Contains(WaitingTypes.OriginalChanged, await ReadTaskTypes());
+        Assert.Contains(TaskTypes.OriginalChanged, await ReadTaskTypes());
         var original = (await Editor.Get(path)).Json.GetProperty("changedOriginal");
         Assert.Contains(_name, original.GetProperty("missingWords").ToString(), StringComparison.Ordinal);
         var correction = new
@@ -228,7 +228,7 @@ public sealed class ChangingAnEditedOriginal(RunningGateway gateway) : NewsFromS
         await Poll();
 
         await Gateway.Public.Get(path).IsStatus(410);
-        Assert.Equal([WaitingTypes.OriginalChanged], await ReadTaskTypes());
+        Assert.Equal([TaskTypes.OriginalChanged], await ReadTaskTypes());
     }
 
     [Theory, InlineData("private"), InlineData("trash")]

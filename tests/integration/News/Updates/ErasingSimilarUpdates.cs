@@ -1,8 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Conventions;
 using NetworkBackend.Tests.Sources;
-using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.Updates;
 
@@ -116,7 +116,7 @@ public sealed class ErasingSimilarUpdates(RunningGateway gateway) : NewsFromSour
     private async Task<List<string>> ReadTasks()
     {
         var tasks = await Editor.Get($"/v1/centres/{Centre}/waiting");
-        var similar = tasks.Items.Where(it => it.GetProperty("type").ValueEquals(WaitingTypes.SimilarUpdates));
+        var similar = tasks.Items.Where(it => it.GetProperty("type").ValueEquals(TaskTypes.SimilarUpdates));
         return [.. similar.Select(it => it.ToString())];
     }
 }

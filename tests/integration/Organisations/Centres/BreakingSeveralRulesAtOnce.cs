@@ -1,8 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Centres;
+using NetworkBackend.CrisisHelp;
 using NetworkBackend.Keys;
 using NetworkBackend.Networks;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Pictures;
 using NetworkBackend.Weekly;
 
@@ -24,7 +25,7 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
         OrganisationId id = new(await gateway.CreateCentre());
         var centre = Grains.Centre(id);
         var valid = (await centre.Get(default)).Value!.Profile with { Picture = await Upload(id) };
-        await centre.Put(By(id), valid, default).Succeeds();
+        await centre.SaveProfile(By(id), valid, default).Succeeds();
         var renamed = valid with { Name = await TakenName() };
         var withLogo = renamed with { Logo = unknownPicture };
 
@@ -60,10 +61,10 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
         var withSummary = withLogo with { Summary = tooLong };
         var renamed = withSummary with { Name = await TakenName() };
 
-        await AssertRefused("member.site", member.Put(By(id), renamed with { Site = "nowhere" }, default));
-        await AssertRefused("member.name_taken", member.Put(By(id), renamed, default));
-        await AssertRefused("text.too_long", member.Put(By(id), withSummary, default));
-        await AssertRefused("picture.no_such_logo", member.Put(By(id), withLogo, default));
+        await AssertRefused("member.site", member.SaveProfile(By(id), renamed with { Site = "nowhere" }, default));
+        await AssertRefused("member.name_taken", member.SaveProfile(By(id), renamed, default));
+        await AssertRefused("text.too_long", member.SaveProfile(By(id), withSummary, default));
+        await AssertRefused("picture.no_such_logo", member.SaveProfile(By(id), withLogo, default));
     }
 
     [Fact]
@@ -75,9 +76,9 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
         NetworkProfile valid = new(NetworkKind.Regional, name, Goals: [], From: null, To: null);
         var withLogo = valid with { Logo = unknownPicture };
 
-        await AssertRefused("text.too_long", network.Put(By(founder), withLogo with { Purpose = tooLong }, default));
-        await AssertRefused("picture.no_such_logo", network.Put(By(founder), withLogo, default));
-        await AssertRefused("centre.closed", network.Put(By(founder), valid, default));
+        await AssertRefused("text.too_long", network.SaveProfile(By(founder), withLogo with { Purpose = tooLong }, default));
+        await AssertRefused("picture.no_such_logo", network.SaveProfile(By(founder), withLogo, default));
+        await AssertRefused("centre.closed", network.SaveProfile(By(founder), valid, default));
     }
 
     [Fact]
@@ -89,17 +90,17 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
         var membership = Grains.Membership(network, closed);
         await Grains.Membership(network, coordinator).Sync(BySystem(), "coordinator", since: null, default);
 
-        await AssertRefused("centre.closed", membership.Apply(By(closed), "member", default));
-        await AssertRefused("centre.closed", membership.Invite(By(coordinator), "member", default));
-        await AssertRefused(MembershipRefusals.UnknownRole.Code, membership.Invite(By(coordinator), "king", default));
+        await AssertRefused("centre.closed", membership.ApplyForMembership(By(closed), "member", default));
+        await AssertRefused("centre.closed", membership.InviteOrganisation(By(coordinator), "member", default));
+        await AssertRefused(MembershipRefusals.UnknownRole.Code, membership.InviteOrganisation(By(coordinator), "king", default));
         await AssertRefused(
             MembershipRefusals.NotFound.Code,
             membership.ChangeRole(By(coordinator), "member", default)
         );
         Assert.Equal("centre.closed", (await membership.Sync(By(coordinator), "member", since: null, default)).Code);
 
-        await membership.Invite(BySystem(), "member", default);
-        await membership.Invite(By(coordinator), "member", default).Succeeds();
+        await membership.InviteOrganisation(BySystem(), "member", default);
+        await membership.InviteOrganisation(By(coordinator), "member", default).Succeeds();
         await AssertRefused("centre.closed", membership.Accept(By(closed), since: null, default));
     }
 
@@ -116,8 +117,8 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
             "text.too_long",
             Grains.Picture(unknownPicture).Store(By(id), id, caption, [file], default)
         );
-        await AssertRefused("picture.not_editor", stored.Describe(By(id, Role.Reader), caption, default));
-        await AssertRefused("text.too_long", stored.Describe(By(id), caption, default));
+        await AssertRefused("picture.not_editor", stored.SetCaption(By(id, Role.Reader), caption, default));
+        await AssertRefused("text.too_long", stored.SetCaption(By(id), caption, default));
     }
 
     [Fact]
@@ -127,10 +128,10 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
         CentreHours hours = new(WeeklyTimes.None, Visits.WalkIn, FirstVisit: tooLong);
         var checkedLater = hours with { Checked = DateOnly.MaxValue };
 
-        await AssertRefused("centre.not_found", Grains.Hours(new("no-such-centre")).Put(By(id), checkedLater, default));
-        await AssertRefused("hours.checked_later", Grains.Hours(id).Put(By(id), checkedLater, default));
-        await AssertRefused("text.too_long", Grains.Hours(id).Put(By(id), hours, default));
-        Assert.Equal("text.too_long", (await Grains.Hours(id).Validate(Caller.System, hours, default))?.Code);
+        await AssertRefused("centre.not_found", Grains.Hours(new("no-such-centre")).SaveHours(By(id), checkedLater, default));
+        await AssertRefused("hours.checked_later", Grains.Hours(id).SaveHours(By(id), checkedLater, default));
+        await AssertRefused("text.too_long", Grains.Hours(id).SaveHours(By(id), hours, default));
+        Assert.Equal("text.too_long", (await Grains.Hours(id).PreviewSaveHours(Caller.System, hours, default))?.Code);
     }
 
     [Theory]
@@ -141,7 +142,7 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
     {
         HelpEntry entry = new(Words: [tooLong], LeadsTo: [new(kind, target, "Hjelp")]);
 
-        await AssertRefused(code, Grains.HelpWords.Write(BySystem(), [entry], default));
+        await AssertRefused(code, Grains.HelpWords.ReplaceEntries(BySystem(), [entry], default));
     }
 
     [Fact]

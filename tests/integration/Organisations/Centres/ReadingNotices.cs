@@ -61,13 +61,13 @@ public class ReadingNotices
         await Happens(silo.Grains);
         Assert.Equal(
             "notice.not_your_centre",
-            (await silo.Grains.CentreQueries.Notices(Arranging.Editor(sagatun), kbt, null, 100, none)).Refusal?.Code
+            (await silo.Grains.CentreQueries.ListNotices(Arranging.Editor(sagatun), kbt, null, 100, none)).Refusal?.Code
         );
         Assert.Equal(
             "notice.not_your_centre",
-            (await silo.Grains.CentreQueries.Notices(Caller.Public, kbt, null, 100, none)).Refusal?.Code
+            (await silo.Grains.CentreQueries.ListNotices(Caller.Public, kbt, null, 100, none)).Refusal?.Code
         );
-        Assert.NotEmpty((await silo.Grains.CentreQueries.Notices(Arranging.Reader(kbt), kbt, null, 100, none)).Value);
+        Assert.NotEmpty((await silo.Grains.CentreQueries.ListNotices(Arranging.Reader(kbt), kbt, null, 100, none)).Value);
     }
 
     private static async Task<ImmutableArray<CentreNotice>> Notices(
@@ -77,7 +77,7 @@ public class ReadingNotices
         int limit
     ) =>
         (
-            await silo.Grains.CentreQueries.Notices(Arranging.Editor(organisation), organisation, after, limit, none)
+            await silo.Grains.CentreQueries.ListNotices(Arranging.Editor(organisation), organisation, after, limit, none)
         ).Value;
 
     /// <summary>Sagatun and kbt arrange something, and answer a hearing meanwhile.</summary>
@@ -87,7 +87,7 @@ public class ReadingNotices
         {
             await grains
                 .Centre(centre)
-                .Put(
+                .SaveProfile(
                     new(Caller.System, $"centre-{centre}", ""),
                     new(CentreKind.Regional, $"Senteret {centre}", null, null, null, null, [], [], null),
                     none

@@ -28,7 +28,7 @@ public class SavingAProfile(RunningGateway gateway)
         var logo = await Upload(id);
         var created = (await centre.Get(default)).Value!.Profile;
         var former = created with { Summary = FormerText, Picture = photo, Logo = logo };
-        await centre.Put(ByOperator(), former, default).Succeeds();
+        await centre.SaveProfile(ByOperator(), former, default).Succeeds();
         var corrected = former with { Summary = NewText, Picture = noPicture, Logo = noPicture };
 
         await centre
@@ -67,10 +67,10 @@ public class SavingAProfile(RunningGateway gateway)
         var logo = await Upload(id);
         var created = (await member.Get(default)).Value!.Profile;
         var former = created with { Summary = FormerText, Logo = logo };
-        await member.Put(ByOperator(), former, default).Succeeds();
+        await member.SaveProfile(ByOperator(), former, default).Succeeds();
         var corrected = former with { Summary = NewText, Logo = noPicture };
 
-        await member.Put(ByOperator(isFromDesk), corrected, default).Succeeds();
+        await member.SaveProfile(ByOperator(isFromDesk), corrected, default).Succeeds();
 
         Assert.False(await IsStored(member, FormerText));
         Assert.True(await IsStored(member, NewText));
@@ -86,13 +86,13 @@ public class SavingAProfile(RunningGateway gateway)
         var logo = await Upload(id);
         var ofCentre = (await centre.Get(default)).Value!.Profile;
         var ofNetwork = (await network.Get(default)).Value!.Profile;
-        await centre.Put(ByOperator(), ofCentre with { Logo = logo }, default).Succeeds();
-        await network.Put(ByOperator(), ofNetwork with { Logo = logo }, default).Succeeds();
+        await centre.SaveProfile(ByOperator(), ofCentre with { Logo = logo }, default).Succeeds();
+        await network.SaveProfile(ByOperator(), ofNetwork with { Logo = logo }, default).Succeeds();
 
-        await centre.Put(ByOperator(), ofCentre with { Logo = await Upload(id) }, default).Succeeds();
+        await centre.SaveProfile(ByOperator(), ofCentre with { Logo = await Upload(id) }, default).Succeeds();
 
         Assert.True(await Exists(logo));
-        await network.Put(ByOperator(), ofNetwork with { Logo = noPicture }, default).Succeeds();
+        await network.SaveProfile(ByOperator(), ofNetwork with { Logo = noPicture }, default).Succeeds();
         Assert.False(await Exists(logo));
     }
 
@@ -103,10 +103,10 @@ public class SavingAProfile(RunningGateway gateway)
         var logo = await Upload(new(await gateway.CreateMember()));
         var created = (await network.Get(default)).Value!.Profile;
         var former = created with { Purpose = FormerText, Logo = logo };
-        await network.Put(ByOperator(), former, default).Succeeds();
+        await network.SaveProfile(ByOperator(), former, default).Succeeds();
         var corrected = former with { Purpose = NewText, Logo = noPicture };
 
-        await network.Put(ByOperator(isFromDesk), corrected, default).Succeeds();
+        await network.SaveProfile(ByOperator(isFromDesk), corrected, default).Succeeds();
 
         Assert.False(await IsStored(network, FormerText));
         Assert.True(await IsStored(network, NewText));
@@ -122,8 +122,8 @@ public class SavingAProfile(RunningGateway gateway)
         var name = await TakeNameUnseenByTheLookup();
         NetworkProfile network = new(NetworkKind.Regional, name, Goals: [], From: null, To: null);
 
-        var renamed = await member.Put(ByLeaderOf(id), created with { Name = name }, default);
-        var started = await Grains.Network(new(gateway.UniqueName("nett"))).Put(ByLeaderOf(id), network, default);
+        var renamed = await member.SaveProfile(ByLeaderOf(id), created with { Name = name }, default);
+        var started = await Grains.Network(new(gateway.UniqueName("nett"))).SaveProfile(ByLeaderOf(id), network, default);
 
         Assert.Equal(MemberRefusals.NameTaken, renamed.Refusal);
         Assert.Equal(NetworkRefusals.NameTaken, started.Refusal);

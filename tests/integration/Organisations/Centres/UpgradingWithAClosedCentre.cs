@@ -23,7 +23,7 @@ public class UpgradingWithAClosedCentre
         var centre = silo.Grains.Centre(closed);
         var profile = (await silo.Grains.Centre(Kbt).Get(default)).Value!.Profile;
         await centre
-            .Put(By(Caller.System), profile with { Name = "Nedlagt", Picture = null, Logo = null }, default)
+            .SaveProfile(By(Caller.System), profile with { Name = "Nedlagt", Picture = null, Logo = null }, default)
             .Succeeds();
         await centre.Close(By(Caller.System), successor: null, default).Succeeds();
         await Waiting.Until(() => centre.DispatchOutbox(default));
@@ -34,12 +34,12 @@ public class UpgradingWithAClosedCentre
         await shared.Propose(By(Caller.System), Tomorrow(Sagatun) with { Organisers = [closed] }, default).Succeeds();
         await shared.AcceptInvitation(By(Caller.System), closed, default).Succeeds();
         await own.Propose(By(Caller.System), Tomorrow(closed), default).Succeeds();
-        Assert.Null((await shared.GetStatusForCaller(Editor(closed), default)).Value!.NotArranging);
+        Assert.Null((await shared.GetAccess(Editor(closed), default)).Value!.NotArranging);
 
         await RunMigration(silo);
         await Waiting.Until(() => centre.DispatchOutbox(default));
 
-        Assert.NotNull((await shared.GetStatusForCaller(Editor(closed), default)).Value!.NotArranging);
+        Assert.NotNull((await shared.GetAccess(Editor(closed), default)).Value!.NotArranging);
         Assert.Equal("registration.not_open", (await own.SignUp(By(Caller.Public), Liv(), default)).Refusal?.Code);
         Assert.Equal("registration.not_open", (await AddAtDesk()).Refusal?.Code);
         await centre.Reopen(By(Caller.System), default).Succeeds();

@@ -54,7 +54,7 @@ public class LabellingAKey
             .Grains.Person(person)
             .Register(new(Caller.System, "register", ""), new("Kari", null), none)
             .Succeeds();
-        await silo.Grains.Person(person).Grant(new(Caller.System, "grant", ""), kbt, Role.Editor, none).Succeeds();
+        await silo.Grains.Person(person).GrantRole(new(Caller.System, "grant", ""), kbt, Role.Editor, none).Succeeds();
         KeyRequest request = new("Ragnhilds PC", kbt, Role.Editor, person, [], null);
         var issued = await silo
             .Grains.ApiKey(first)

@@ -53,11 +53,11 @@ public class BelongingToANetwork(RunningGateway gateway)
         await editor.Press("Lagre, og lag en sak av teksten");
         var news = await centre.Get($"/v1/updates/{editor.CurrentId}");
         var by = TestCaller.Editor(new(network.Centre));
-        ActivityAgain again = new(new(TestClock.Now.AddDays(9), null), null, new(network.Centre));
+        ActivityCopyRequest again = new(new(TestClock.Now.AddDays(9), null), null, new(network.Centre));
         var copy = await gateway
             .Services.GetRequiredService<IGrainFactory>()
             .Activity(new(id))
-            .PlanCopy(by, again, default);
+            .PreviewCopy(by, again, default);
 
         Assert.Equal(belongs ? 1 : 0, news.IsStatus(200).Json.GetProperty("networks").GetArrayLength());
         Assert.Equal(belongs ? network.Id : null, copy.Value!.Profile.Network?.Value);

@@ -1,8 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Consultations.Desk;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Restores;
-using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.Networks;
 
@@ -19,58 +19,58 @@ public class NamingOthers(RunningGateway gateway)
             "updates",
             Named.Centre,
             id => new { inviteCentres = new[] { id } },
-            WaitingTypes.Consent,
+            TaskTypes.Consent,
             Decline
         ),
         ["member as co-publisher"] = new(
             "updates",
             Named.Member,
             id => new { inviteMembers = new[] { id } },
-            WaitingTypes.Consent,
+            TaskTypes.Consent,
             Decline
         ),
         ["centre as organiser"] = new(
             "activities",
             Named.Centre,
             id => new { organisers = new[] { id } },
-            WaitingTypes.Invitation,
+            TaskTypes.Invitation,
             Leave
         ),
         ["member as organiser"] = new(
             "activities",
             Named.Member,
             id => new { inviteMembers = new[] { id } },
-            WaitingTypes.Invitation,
+            TaskTypes.Invitation,
             Leave
         ),
         ["centre as party and speaker"] = new(
             "consultations",
             Named.Centre,
             Patch: null,
-            WaitingTypes.Signature,
+            TaskTypes.Signature,
             LeaveText
         ),
         ["member as party and speaker"] = new(
             "consultations",
             Named.Member,
             Patch: null,
-            WaitingTypes.Signature,
+            TaskTypes.Signature,
             LeaveText
         ),
 
-        ["centre as partner"] = new("activities", Named.Centre, Partner("supporter"), WaitingTypes.NamedPartner, Leave),
+        ["centre as partner"] = new("activities", Named.Centre, Partner("supporter"), TaskTypes.NamedPartner, Leave),
         ["member as partner"] = new(
             "activities",
             Named.Member,
             Partner("co-organiser"),
-            WaitingTypes.NamedPartner,
+            TaskTypes.NamedPartner,
             Leave
         ),
         ["commissioner"] = new(
             "activities",
             Named.Member,
             Partner("commissioner"),
-            WaitingTypes.NamedPartner,
+            TaskTypes.NamedPartner,
             Leave,
             IsPubliclyNamed
         ),
@@ -78,7 +78,7 @@ public class NamingOthers(RunningGateway gateway)
             "activities",
             Named.Centre,
             id => new { location = House(id) },
-            WaitingTypes.NamedHost,
+            TaskTypes.NamedHost,
             Leave,
             InvitesPeople
         ),
@@ -91,7 +91,7 @@ public class NamingOthers(RunningGateway gateway)
                 town = "Vadsø",
                 times = RestartedServer.Daily,
             },
-            WaitingTypes.NamedHost,
+            TaskTypes.NamedHost,
             DeclineAsHost,
             InvitesPeople
         ),

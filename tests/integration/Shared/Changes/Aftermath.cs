@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 
 namespace NetworkBackend.Tests.Changes;
 
@@ -29,7 +29,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
     {
         var activity = grains.Activity(Small);
         Command somebody = new(TestCaller.Reader(centre, new("per-00000001")), $"aftermath-{seed}-somebody", "");
-        await activity.Register(somebody, new(AttendanceMode.Physical, 1, null, null, null), none).Succeeds();
+        await activity.RegisterParticipant(somebody, new(AttendanceMode.Physical, 1, null, null, null), none).Succeeds();
         Assert.Equal(ActivityState.Full, (await activity.Get(Caller.Public, none)).Value!.State);
     }
 
@@ -38,19 +38,19 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
     {
         ActivityId id = new($"act-{seed:x8}f2");
         var activity = await Confirmed(id, new(null, null, "2025"));
-        var (evaluation, proceedings) = (grains.Evaluation(id), grains.Proceedings(id));
+        var (evaluation, proceedings) = (grains.Evaluation(id), grains.Minutes(id));
         await evaluation
-            .Plan(ByCentre, 0, new([new("overall", null, null, [])], new(TestClock.Now.AddDays(1), null), 3), none)
+            .SavePlan(ByCentre, 0, new([new("overall", null, null, [])], new(TestClock.Now.AddDays(1), null), 3), none)
             .Succeeds();
-        await proceedings.Write(ByCentre, PartId.OfQuestion(1), 0, new("Hva er mulig?", "Mye."), none).Succeeds();
+        await proceedings.WritePart(ByCentre, PartId.OfQuestion(1), 0, new("Hva er mulig?", "Mye."), none).Succeeds();
         await activity.MarkAsHeld(ByCentre, new ActivityCompletion(BasedOn: null), none).Succeeds();
         await activity.MarkAsReported(ByCentre, null, [], none).Succeeds();
-        foreach (var code in (await evaluation.MakeCodes(ByCentre, 4, none)).Value)
+        foreach (var code in (await evaluation.CreateCodes(ByCentre, 4, none)).Value)
         {
-            await evaluation.Answer(ByCentre, code, [new("overall", 4, null)], none).Succeeds();
+            await evaluation.SubmitAnswers(ByCentre, code, [new("overall", 4, null)], none).Succeeds();
         }
 
-        await proceedings.Write(ByCentre, PartId.Minutes, 0, new("Referat", "Vi ble enige."), none).Succeeds();
+        await proceedings.WritePart(ByCentre, PartId.Minutes, 0, new("Referat", "Vi ble enige."), none).Succeeds();
         await evaluation.Close(ByCentre, none).Succeeds();
     }
 

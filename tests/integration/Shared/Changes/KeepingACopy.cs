@@ -236,21 +236,21 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
             var membership = Grains.Membership(network, members[random.Next(members.Length)]);
             _ = random.Next(5) switch
             {
-                0 => (await membership.Leave(command, CancellationToken.None)).Refusal?.Code,
+                0 => (await membership.End(command, CancellationToken.None)).Refusal?.Code,
                 1 => (
                     await membership.Sync(command, roles[random.Next(roles.Length)], null, CancellationToken.None)
                 ).Code,
                 2 when (await Grains.Network(network).Get(CancellationToken.None)).Value is { } view => (
                     await Grains
                         .Network(network)
-                        .Put(command, view.Profile with { Goals = [$"Mål {i}"] }, CancellationToken.None)
+                        .SaveProfile(command, view.Profile with { Goals = [$"Mål {i}"] }, CancellationToken.None)
                 )
                     .Refusal
                     ?.Code,
                 _ when (await Grains.Centre(centre).Get(CancellationToken.None)).Value is { } view => (
                     await Grains
                         .Centre(centre)
-                        .Put(command, view.Profile with { Summary = $"Nå {i}" }, CancellationToken.None)
+                        .SaveProfile(command, view.Profile with { Summary = $"Nå {i}" }, CancellationToken.None)
                 )
                     .Refusal
                     ?.Code,

@@ -25,7 +25,7 @@ public class TakingALongExport
         var watch = Stopwatch.StartNew();
         for (var isEnd = false; !isEnd; parts++)
         {
-            var slice = await silo.Grains.ExportQueries.Read<CentreView>(
+            var slice = await silo.Grains.ExportQueries.ListResources<CentreView>(
                 new(long.MaxValue, last, null),
                 CancellationToken.None
             );
@@ -39,7 +39,7 @@ public class TakingALongExport
         }
 
         Assert.Equal(many, count);
-        var madeUp = await silo.Grains.ExportQueries.Read<CentreView>(
+        var madeUp = await silo.Grains.ExportQueries.ListResources<CentreView>(
             new(long.MaxValue, null, "zzz"),
             CancellationToken.None
         );

@@ -1,11 +1,12 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
+using NetworkBackend.CrisisHelp;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Minutes;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
-using NetworkBackend.Proceedings;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Requests;
 using NetworkBackend.Updates;
@@ -36,7 +37,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     public async Task<bool> FindsInPublic(string word) => (await Search(word)).Any(it => it.IsPublic);
 
     private async Task<ImmutableArray<TextHit>> Search(string word) =>
-        (await AssertSucceeded(grains.Requests(organisation).Find(By, word, default))).Texts!.Hits;
+        (await AssertSucceeded(grains.Requests(organisation).SearchPeople(By, word, default))).Texts!.Hits;
 
     public async Task EraseAllHits(string word)
     {
@@ -138,11 +139,11 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
             Corrected(item.Name)
         );
         var again = item.History.Max(it => it.Again);
-        await grain.Put(By, written with { ErasesEarlier = true }, default).Succeeds();
+        await grain.SaveRecommendation(By, written with { ErasesEarlier = true }, default).Succeeds();
         await grain
-            .Answer(By, item.Number, new(ServiceAnswer.WillDo, "Ja.", again), erasesEarlier: true, default)
+            .RecordAnswer(By, item.Number, new(ServiceAnswer.WillDo, "Ja.", again), erasesEarlier: true, default)
             .Succeeds();
-        await grain.See(By, item.Number, "Gjort.", again: null, erasesEarlier: true, default).Succeeds();
+        await grain.RecordFollowUp(By, item.Number, "Gjort.", again: null, erasesEarlier: true, default).Succeeds();
     }
 
     private async Task CorrectPage(NetworkBackend.Pages.PageId id)
@@ -187,17 +188,17 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
 
     private async Task CorrectProceedings(ActivityId id, PartId part)
     {
-        var storedPart = await AssertSucceeded(grains.Proceedings(id).Get(_leader, part, version: null, default));
+        var storedPart = await AssertSucceeded(grains.Minutes(id).GetPart(_leader, part, version: null, default));
         var text = Corrected(
             PartTextFields.All,
             new PartText(storedPart.Part.Title, storedPart.Text) { ErasesEarlier = true }
         );
-        await grains.Proceedings(id).Write(By, part, storedPart.Part.Version, text, default).Succeeds();
+        await grains.Minutes(id).WritePart(By, part, storedPart.Part.Version, text, default).Succeeds();
     }
 
     private async Task RemoveWordFromAnswer(ActivityId id, string word)
     {
-        var results = await AssertSucceeded(grains.Evaluation(id).Results(_leader, default));
+        var results = await AssertSucceeded(grains.Evaluation(id).GetResults(_leader, default));
         var answer = results
             .Questions.SelectMany(it => it.Texts)
             .First(it => it.Contains(word, StringComparison.Ordinal));
@@ -231,7 +232,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
             Documents = [.. stored.Documents.Select(it => ConsultationDocumentFields.All.Map(it, Correct))],
             CorrectsDocuments = true,
         };
-        await AssertSucceeded(grains.Consultation(id).Change(By, null, change, default));
+        await AssertSucceeded(grains.Consultation(id).Edit(By, null, change, default));
 
         string Correct(string text) => text.Replace(word, "rettet", StringComparison.Ordinal);
     }
@@ -250,7 +251,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
             return;
         }
 
-        await grain.Redact(By, part.Erasure! with { Reason = Why }, default).Succeeds();
+        await grain.RedactResponse(By, part.Erasure! with { Reason = Why }, default).Succeeds();
     }
 
     private async Task CorrectCentre()
@@ -266,7 +267,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     private async Task CorrectHours()
     {
         var stored = await AssertSucceeded(grains.Hours(organisation).Get(default));
-        await grains.Hours(organisation).Put(By, Corrected(CentreHoursFields.All, stored.Hours), default).Succeeds();
+        await grains.Hours(organisation).SaveHours(By, Corrected(CentreHoursFields.All, stored.Hours), default).Succeeds();
     }
 
     private async Task CorrectMember()
@@ -274,21 +275,21 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
         var member = await AssertSucceeded(grains.Member(organisation).Get(default));
         await grains
             .Member(organisation)
-            .Put(By, Corrected(MemberProfileFields.All, member.Profile), default)
+            .SaveProfile(By, Corrected(MemberProfileFields.All, member.Profile), default)
             .Succeeds();
     }
 
     private async Task CorrectNetwork(NetworkId id)
     {
         var network = await AssertSucceeded(grains.Network(id).Get(default));
-        await grains.Network(id).Put(By, Corrected(NetworkProfileFields.All, network.Profile), default).Succeeds();
+        await grains.Network(id).SaveProfile(By, Corrected(NetworkProfileFields.All, network.Profile), default).Succeeds();
     }
 
     private async Task CorrectHelpWords()
     {
         var list = await AssertSucceeded(grains.HelpWords.Get(default));
         await grains
-            .HelpWords.Write(By, [.. list.Entries.Select(it => Corrected(HelpEntryFields.All, it))], default)
+            .HelpWords.ReplaceEntries(By, [.. list.Entries.Select(it => Corrected(HelpEntryFields.All, it))], default)
             .Succeeds();
     }
 

@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Evaluations;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.DeclaredTexts;
@@ -54,15 +54,15 @@ internal sealed partial class MarkedStory
         await AssertSucceeded(activity.MarkAsHeld(By(), new ActivityCompletion(BasedOn: null), default));
         await AssertSucceeded(
             Grains
-                .Proceedings(id)
-                .Write(By(), PartId.Minutes, 0, markers.Fill(PartTextFields.All, new PartText("", "")), default)
+                .Minutes(id)
+                .WritePart(By(), PartId.Minutes, 0, markers.Fill(PartTextFields.All, new PartText("", "")), default)
         );
         EvaluationAnswer Answer(string key) =>
             markers.Fill(EvaluationAnswerFields.All, new EvaluationAnswer(key, null, null));
-        foreach (var (index, code) in (await AssertSucceeded(evaluation.HandOutCodes(By(), 3, default))).Index())
+        foreach (var (index, code) in (await AssertSucceeded(evaluation.OpenAndCreateCodes(By(), 3, default))).Index())
         {
             await AssertSucceeded(
-                evaluation.Answer(
+                evaluation.SubmitAnswers(
                     By(Caller.Public),
                     code,
                     index == 0 ? [Answer("best"), new("better", null, markers.For(HiddenAnswer))] : [Answer("best")],
@@ -103,14 +103,14 @@ internal sealed partial class MarkedStory
             );
             await AssertSucceeded(
                 Grains
-                    .Proceedings(id)
-                    .Write(By(), PartId.Minutes, 1, new("Referat", "Uten navn.") { ErasesEarlier = true }, default)
+                    .Minutes(id)
+                    .WritePart(By(), PartId.Minutes, 1, new("Referat", "Uten navn.") { ErasesEarlier = true }, default)
             );
-            var named = (await AssertSucceeded(Grains.Evaluation(id).Results(leader, default)))
+            var named = (await AssertSucceeded(Grains.Evaluation(id).GetResults(leader, default)))
                 .Questions.SelectMany(it => it.Texts)
                 .First();
             await AssertSucceeded(Grains.Evaluation(id).RedactWords(By(), named, [named], Why, default));
-            await AssertSucceeded(Grains.Evaluation(id).Redact(By(), text: null, Why, default));
+            await AssertSucceeded(Grains.Evaluation(id).RedactAnswers(By(), text: null, Why, default));
         };
     }
 

@@ -20,8 +20,8 @@ internal sealed partial class MarkedStory
             MemberProfileFields.All,
             new MemberProfile("ngo", "Laget", OrganisationNumber: null, Municipality: null)
         );
-        await AssertSucceeded(Grains.Network(id).Put(By(), network, default));
-        await AssertSucceeded(Grains.Member(member).Put(By(Caller.System), profile, default));
+        await AssertSucceeded(Grains.Network(id).SaveProfile(By(), network, default));
+        await AssertSucceeded(Grains.Member(member).SaveProfile(By(Caller.System), profile, default));
         await AssertSucceeded(
             Grains
                 .Update(update)
@@ -43,9 +43,9 @@ internal sealed partial class MarkedStory
 
         return async () =>
         {
-            await AssertSucceeded(Grains.Network(id).Put(By(), Cleared(NetworkProfileFields.All, network), default));
+            await AssertSucceeded(Grains.Network(id).SaveProfile(By(), Cleared(NetworkProfileFields.All, network), default));
             await AssertSucceeded(
-                Grains.Member(member).Put(By(Caller.System), Cleared(MemberProfileFields.All, profile), default)
+                Grains.Member(member).SaveProfile(By(Caller.System), Cleared(MemberProfileFields.All, profile), default)
             );
             await AssertSucceeded(Grains.Update(update).RedactComments(By(), Sagatun, default));
             await AssertSucceeded(Grains.Activity(activity).RedactEarlierTexts(By(), Why, default));

@@ -65,10 +65,10 @@ internal sealed partial class MarkedStory
         WrittenRecommendation advice = new(Number: null, "Spør oss.", Service: null, "Klinikken");
         RecommendationAnswer answer = new(ServiceAnswer.WillDo, "Ja.", NextMonth);
         await AssertSucceeded(
-            recommendations.Write(By(), [markers.Fill(WrittenRecommendationFields.All, advice)], default)
+            recommendations.ReplaceRecommendations(By(), [markers.Fill(WrittenRecommendationFields.All, advice)], default)
         );
         await AssertSucceeded(
-            recommendations.Answer(
+            recommendations.RecordAnswer(
                 By(),
                 1,
                 markers.Fill(RecommendationAnswerFields.All, answer),
@@ -77,7 +77,7 @@ internal sealed partial class MarkedStory
             )
         );
         await AssertSucceeded(
-            recommendations.See(
+            recommendations.RecordFollowUp(
                 By(),
                 1,
                 markers.For(CommandTextFields.Observation),
@@ -106,10 +106,10 @@ internal sealed partial class MarkedStory
             );
             await AssertSucceeded(update.RedactComments(By(), Kbt, default));
             await AssertSucceeded(
-                recommendations.Write(By(), [advice with { Number = 1, ErasesEarlier = true }], default)
+                recommendations.ReplaceRecommendations(By(), [advice with { Number = 1, ErasesEarlier = true }], default)
             );
-            await AssertSucceeded(recommendations.Answer(By(), 1, answer, erasesEarlier: true, default));
-            await AssertSucceeded(recommendations.See(By(), 1, "Gjort.", again: null, erasesEarlier: true, default));
+            await AssertSucceeded(recommendations.RecordAnswer(By(), 1, answer, erasesEarlier: true, default));
+            await AssertSucceeded(recommendations.RecordFollowUp(By(), 1, "Gjort.", again: null, erasesEarlier: true, default));
         };
     }
 
@@ -255,7 +255,7 @@ internal sealed partial class MarkedStory
                     .ChangeSubmission(By(), null, sent with { Outcome = [], ErasesEarlier = true }, default)
             );
             var withoutDocuments = ConsultationChange.None with { Documents = [], CorrectsDocuments = true };
-            await AssertSucceeded(Grains.Consultation(id).Change(By(), null, withoutDocuments, default));
+            await AssertSucceeded(Grains.Consultation(id).Edit(By(), null, withoutDocuments, default));
             await Redact(ResponsePart.Section, number: 1);
             await Redact(ResponsePart.Section, number: 1, version: 3);
             await Redact(ResponsePart.Comment, number: 1);
@@ -268,6 +268,6 @@ internal sealed partial class MarkedStory
         };
 
         Task Redact(ResponsePart part, int? number = null, int? version = null, OrganisationId? centre = null) =>
-            AssertSucceeded(Grains.Consultation(id).Redact(By(), new(part, number, version, centre, Why), default));
+            AssertSucceeded(Grains.Consultation(id).RedactResponse(By(), new(part, number, version, centre, Why), default));
     }
 }

@@ -1,9 +1,10 @@
-using NetworkBackend.Attention;
 using NetworkBackend.Centres;
+using NetworkBackend.CrisisHelp;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Keys;
+using NetworkBackend.Notifications;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Pages;
 using NetworkBackend.Persons;
 using NetworkBackend.Tests.Silo;
@@ -43,7 +44,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         await AssertSucceeded(
             Grains
                 .Person(typist)
-                .RegisterAs(By(Caller.System), new("Eva Prøve", null), new(Sagatun, Role.Leader), default)
+                .RegisterWithRole(By(Caller.System), new("Eva Prøve", null), new(Sagatun, Role.Leader), default)
         );
         foreach (
             var chapter in new[]
@@ -78,7 +79,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
             await typeAgain();
         }
 
-        var unsaved = await Grains.UnsavedTexts.Read(
+        var unsaved = await Grains.UnsavedTexts.GetText(
             leader,
             Sagatun,
             new($"/desk/sagatun/tilbud/{group}", "1"),
@@ -104,11 +105,11 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         );
         Assert.Equal("Uten tittel", (await AssertSucceeded(silo.Grains.Page(page).Get(default))).Texts.Single().Title);
         Assert.Contains(
-            await AssertSucceeded(silo.Grains.WaitingQueries.List(leader, Sagatun, after: null, 100, default)),
+            await AssertSucceeded(silo.Grains.StaffTaskQueries.List(leader, Sagatun, after: null, 100, default)),
             it => it.Type == "restore.texts"
         );
-        Assert.Contains(await silo.Grains.HelpWordQueries.Find("krise", "nb", default), it => it.Target == "116 123");
-        Assert.NotEmpty(await silo.Grains.HelpWordQueries.Find("rus", "nb", default));
+        Assert.Contains(await silo.Grains.HelpWordQueries.ListMatches("krise", "nb", default), it => it.Target == "116 123");
+        Assert.NotEmpty(await silo.Grains.HelpWordQueries.ListMatches("rus", "nb", default));
     }
 
     private async Task<Func<Task>> WriteCentre()
@@ -133,8 +134,8 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         };
         CentreHours hours = new(WeeklyTimes.None, Visits.WalkIn);
         var markedHours = markers.Fill(CentreHoursFields.All, hours) with { Week = Week() };
-        await AssertSucceeded(Grains.Centre(id).Put(By(Caller.System), marked, default));
-        await AssertSucceeded(Grains.Hours(id).Put(By(Editor(id)), markedHours, default));
+        await AssertSucceeded(Grains.Centre(id).SaveProfile(By(Caller.System), marked, default));
+        await AssertSucceeded(Grains.Hours(id).SaveHours(By(Editor(id)), markedHours, default));
         await Type($"/desk/{id}/senteret", marked.Summary);
         await Type($"/desk/{id}/apningstider#uke", markedHours.FirstVisit);
         return async () =>
@@ -154,7 +155,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
                     )
             );
             await AssertSucceeded(
-                Grains.Hours(id).Put(By(Editor(id)), Cleared(CentreHoursFields.All, markedHours), default)
+                Grains.Hours(id).SaveHours(By(Editor(id)), Cleared(CentreHoursFields.All, markedHours), default)
             );
         };
     }
@@ -185,16 +186,16 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         var facts = Marked();
         await AssertSucceeded(Grains.Offering(group).Create(By(), Sagatun, facts, publish: true, default));
         await AssertSucceeded(Grains.Offering(ended).Create(By(), Sagatun, Marked(), publish: true, default));
-        await AssertSucceeded(Grains.Offering(ended).Move(By(), OfferingState.Ended, default));
+        await AssertSucceeded(Grains.Offering(ended).SetState(By(), OfferingState.Ended, default));
         await AssertSucceeded(Grains.Offering(corrected).Create(By(), Sagatun, Marked(), publish: true, default));
-        await AssertSucceeded(Grains.Offering(corrected).Move(By(), OfferingState.Ended, default));
+        await AssertSucceeded(Grains.Offering(corrected).SetState(By(), OfferingState.Ended, default));
         await Type($"/desk/sagatun/tilbud/{group}", facts.FirstTime);
         return async () =>
         {
             await AssertSucceeded(
                 Grains
                     .Offering(group)
-                    .Change(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default)
+                    .Edit(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default)
             );
             await AssertSucceeded(
                 Grains
@@ -215,7 +216,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         );
         await AssertSucceeded(Grains.Page(page).Revise(By(Caller.System), new([Text()]), default));
         await AssertSucceeded(Grains.Page(page).Revise(By(Caller.System), new([text]), default));
-        await AssertSucceeded(Grains.HelpWords.Write(By(), [entry], default));
+        await AssertSucceeded(Grains.HelpWords.ReplaceEntries(By(), [entry], default));
         await Type($"/desk/sagatun/sider/{page}", text.Body);
         await Type("/desk/sagatun/hjelpeord", target.Title);
         return async () =>
@@ -223,7 +224,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
             await AssertSucceeded(
                 Grains.Page(page).Revise(By(Caller.System), new([clean], ErasesEarlier: true), default)
             );
-            await AssertSucceeded(Grains.HelpWords.Write(By(), words.Entries, default));
+            await AssertSucceeded(Grains.HelpWords.ReplaceEntries(By(), words.Entries, default));
         };
     }
 
@@ -231,7 +232,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     {
         var details = markers.Fill(PersonDetailsFields.All, new PersonDetails("", null));
         await AssertSucceeded(
-            Grains.Colleagues.Add(
+            Grains.Colleagues.AddColleague(
                 By(Caller.System),
                 new(
                     colleague,
@@ -245,7 +246,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         );
         var self = Editor(Sagatun) with { Person = colleague };
         await AssertSucceeded(
-            Grains.Attention.ChooseMail(
+            Grains.NotificationSettings.SetMailPreferences(
                 self,
                 Sagatun,
                 new(MailPace.Daily, $"{markers.For("address for tasks")}@example.org", "nb"),
@@ -277,7 +278,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         _openPages.AddRange(staysOpen ? [() => Keep(text with { Version = 2 })] : []);
 
         async Task Keep(UnsavedText typed) =>
-            Assert.True(await Grains.UnsavedTexts.Keep(by ?? leader, Sagatun, typed, null, default));
+            Assert.True(await Grains.UnsavedTexts.StoreText(by ?? leader, Sagatun, typed, null, default));
     }
 
     private UpdateText Text() => markers.Fill(UpdateTextFields.All, clean);

@@ -92,7 +92,7 @@ internal sealed class PublicItems(IGrainFactory grains, Markers markers, SetCloc
         await AssertSucceeded(offering.Create(By, Sagatun, marked, publish: state != OfferingState.Draft, default));
         if (state is OfferingState.Paused or OfferingState.Ended)
         {
-            await AssertSucceeded(offering.Move(By, state, default));
+            await AssertSucceeded(offering.SetState(By, state, default));
         }
     }
 

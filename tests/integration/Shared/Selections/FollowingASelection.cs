@@ -1,5 +1,5 @@
-using NetworkBackend.Tests.Push;
 using NetworkBackend.Tests.Webhooks;
+using NetworkBackend.Tests.WebSub;
 
 namespace NetworkBackend.Tests.Selections;
 

@@ -51,7 +51,7 @@ public sealed class UpgradingWithHashtags
         ];
         await silo
             .Grains.Offering(offering.Id)
-            .Change(new(Caller.System, "tag", ""), offering.Facts with { Tags = ["#tur"] }, default);
+            .Edit(new(Caller.System, "tag", ""), offering.Facts with { Tags = ["#tur"] }, default);
         Assert.True(await RebuildsAfter(silo, "SELECT 1"));
     }
 

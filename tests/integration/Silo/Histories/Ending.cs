@@ -46,7 +46,7 @@ internal sealed class Ending(
                 .Order(StringComparer.Ordinal)
                 .ToArray();
             var window = await grains.Feed(feed).GetNewestEntries(none);
-            var page = await grains.FeedQueries.Page(feed, long.MaxValue, Whole, none);
+            var page = await grains.FeedQueries.ListEntries(feed, long.MaxValue, Whole, none);
             wrong.AddRange(Differences($"the window of {feed}", expected, Lines(window.Entries)));
             wrong.AddRange(Differences($"the page of {feed}", expected, Lines(page)));
             wrong.AddRange(

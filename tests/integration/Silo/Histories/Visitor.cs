@@ -178,9 +178,9 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
         var membership = grains.Membership(network, member);
         return _random.Next(5) switch
         {
-            0 => book.Send(member, network, member, new("leave"), command => membership.Leave(command, none)),
+            0 => book.Send(member, network, member, new("leave"), command => membership.End(command, none)),
             1 or 2 => book.Send(Scene.Kbt, network, member, new("invite"), command =>
-                membership.Invite(command, "member", none)
+                membership.InviteOrganisation(command, "member", none)
             ),
             _ => book.Send(member, network, member, new("accept"), command => membership.Accept(command, null, none)),
         };

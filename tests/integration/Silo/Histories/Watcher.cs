@@ -73,7 +73,7 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
             var began = book.Now();
             try
             {
-                if (await grains.Feed(feed).WaitForChange(version, stopping) is { } window)
+                if (await grains.Feed(feed).GetNewestEntriesWhenChanged(version, stopping) is { } window)
                 {
                     version = window.Version;
                     Note(feed, null, began, window);
@@ -95,14 +95,14 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
     private async Task Page(FeedId feed)
     {
         var began = book.Now();
-        var page = await grains.FeedQueries.Page(feed, long.MaxValue, Whole, none);
+        var page = await grains.FeedQueries.ListEntries(feed, long.MaxValue, Whole, none);
         Note(null, $"page {feed}", feed, began, 0, page.Select(Of));
     }
 
     private async Task Members(FeedId feed, OrganisationId by)
     {
         var began = book.Now();
-        if (await grains.FeedQueries.MayRead(Reader(by), feed, none))
+        if (await grains.FeedQueries.CanRead(Reader(by), feed, none))
         {
             Note(feed, by, began, await grains.Feed(feed).GetNewestEntries(none));
         }

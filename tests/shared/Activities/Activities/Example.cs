@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Shared.Journals;
@@ -118,7 +118,7 @@ internal static class Example
         AttendanceMode mode = AttendanceMode.Physical
     ) => numbers.Aggregate(activity, (state, number) => state.RegisterEach(number, mode));
 
-    public static ShapeChange To(ActivityShape shape, int? physical = null, int? digital = null) =>
+    public static ScheduleChange To(ActivityShape shape, int? physical = null, int? digital = null) =>
         new(
             shape,
             physical is null ? null : new(physical, []),
@@ -129,7 +129,7 @@ internal static class Example
             "Finansieringen kom ikke på plass"
         );
 
-    public static ShapeChange At(this ShapeChange change, DateTimeOffset starts, DateTimeOffset? ends = null) =>
+    public static ScheduleChange At(this ScheduleChange change, DateTimeOffset starts, DateTimeOffset? ends = null) =>
         change with
         {
             Starts = new(starts, null),
@@ -138,11 +138,11 @@ internal static class Example
 
     public static Decision<ActivityEvent> Reshape(
         this Activity activity,
-        ShapeChange change,
+        ScheduleChange change,
         DateTimeOffset? now = null
     ) => activity.Reshape(Editor(Sagatun), null, change, "hash", now ?? Noon);
 
-    public static Activity Reshaped(this Activity activity, ShapeChange change, DateTimeOffset? now = null) =>
+    public static Activity Reshaped(this Activity activity, ScheduleChange change, DateTimeOffset? now = null) =>
         activity.After(activity.Reshape(change, now));
 
     public static Activity Halted(this Activity activity, ActivityShape shape = ActivityShape.Postponed) =>

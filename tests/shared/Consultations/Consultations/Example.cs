@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.PersonalDataDetector;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
-using NetworkBackend.Shared.PersonalData;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Tests.Consultations;

@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.Diff.Merging;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Shared.Texts.Merging;
 using NetworkBackend.Web.Desk.Pasting;
 
 namespace NetworkBackend.Tests.Consultations;

@@ -9,7 +9,7 @@ using NetworkBackend.Api;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Api.Start.Options;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Described;

@@ -1,6 +1,6 @@
 using System.Text;
-using NetworkBackend.Sources.Cleaning;
-using NetworkBackend.Sources.Reading;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Reading;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Sources;

@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Exports;
+using NetworkBackend.Formats.DocumentWriters;
 
 namespace NetworkBackend.Tests.Exports;
 

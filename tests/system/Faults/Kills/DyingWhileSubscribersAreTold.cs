@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
-using NetworkBackend.Tests.Push;
 using NetworkBackend.Tests.Start;
+using NetworkBackend.Tests.WebSub;
 
 namespace NetworkBackend.Tests.Faults.Kills;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
-using NetworkBackend.Shared.Exports;
+using NetworkBackend.Formats.DocumentWriters;
 
 namespace NetworkBackend.Tests.Exports;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Shared.Exports;
+using NetworkBackend.Formats.DocumentWriters;
 using NetworkBackend.Tests.Consultations;
 using NetworkBackend.Tests.Faults;
 

@@ -222,7 +222,7 @@ public class ChangingTheFormat
         Assert.Equal(2_100, many.After(decision).Seats.Digital!.Taken);
     }
 
-    private static ShapeChange Whole(ActivityShape shape) =>
+    private static ScheduleChange Whole(ActivityShape shape) =>
         shape switch
         {
             ActivityShape.Physical => To(shape, 3),

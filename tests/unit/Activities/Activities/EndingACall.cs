@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Activities;
 /// <summary>Number 1 has no e-mail, and a seat in a course. Days are counted from its first.</summary>
 public class EndingACall
 {
-    private static readonly ShapeChange same = To(ActivityShape.Physical);
+    private static readonly ScheduleChange same = To(ActivityShape.Physical);
     private static readonly DateOnly first = new(2026, 9, 15);
 
     private readonly CallLogReader _reader = new();
@@ -101,7 +101,7 @@ public class EndingACall
         AssertCallEndsAt(Ends.AddDays(14));
     }
 
-    private static ShapeChange Cancel(int day) => same with { Days = [new(first.AddDays(day), Starts: null)] };
+    private static ScheduleChange Cancel(int day) => same with { Days = [new(first.AddDays(day), Starts: null)] };
 
     private static ProgrammeSession SessionOn(int day) =>
         new(new(Starts.AddDays(day), null), new(Ends.AddDays(day), null), "Kursdag", null, null, []);
@@ -118,7 +118,7 @@ public class EndingACall
         Record(_activity.Register(Person(1), Id(1), SeatRequest(), [], Noon));
     }
 
-    private void Reshape(ShapeChange change, DateTimeOffset now)
+    private void Reshape(ScheduleChange change, DateTimeOffset now)
     {
         var decision = _activity.Reshape(change, now);
         var isNotified = decision.Refusal is not null || decision.Events.Any(it => it is ParticipantsNotified);

@@ -1,7 +1,7 @@
 using System.Reflection;
 using NetworkBackend.Activities;
 using NetworkBackend.Evaluations;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Activities;
@@ -29,7 +29,7 @@ public class EveryRefusal
     [Theory]
     [
         InlineData(typeof(ActivityRefusals), "Activities"),
-        InlineData(typeof(ProceedingsRefusals), "Proceedings"),
+        InlineData(typeof(MinutesRefusals), "Proceedings"),
         InlineData(typeof(EvaluationRefusals), "Evaluations")
     ]
     public void every_refusal_code_appears_in_a_test(Type refusals, string folder) =>

@@ -1,8 +1,8 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 using static NetworkBackend.Tests.Activities.Example;

@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
 

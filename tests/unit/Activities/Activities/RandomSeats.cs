@@ -312,7 +312,7 @@ public class RandomSeats
                 1 => ActivityShape.Digital,
                 _ => ActivityShape.Physical,
             };
-            ShapeChange change = new(
+            ScheduleChange change = new(
                 to,
                 to == ActivityShape.Digital ? null : new(_random.Next(5, 15), []),
                 to == ActivityShape.Physical ? null : new(_random.Next(5, 9), []),

@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Activities.Actions;
 using NetworkBackend.Agendas;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Tests.Faults;
 using static NetworkBackend.Tests.Activities.Example;
 
@@ -14,7 +14,7 @@ public class RunningACourse
 {
     private static readonly DateOnly first = new(2026, 9, 15);
     private static readonly DateTimeOffset monday = Starts.AddDays(6);
-    private static readonly ShapeChange same = To(ActivityShape.Physical);
+    private static readonly ScheduleChange same = To(ActivityShape.Physical);
 
     private static readonly NewActivity plan = Conference with
     {
@@ -382,7 +382,7 @@ public class RunningACourse
     public void each_change_is_mailed_with_the_next_day_and_the_difference()
     {
         const string Next = "Neste gang: 22.9.2026 kl. 9.00–16.00.";
-        (ShapeChange Change, string Words)[] examples =
+        (ScheduleChange Change, string Words)[] examples =
         [
             (same.At(monday.AddHours(2)), "Neste gang: 21.9.2026 kl. 11.00–18.00. Flere dager er endret."),
             (same with { Days = [Move(14, 15)] }, $"{Next} Utgår: 29.9.2026. Nytt i planen: 30.9.2026 kl. 9.00–16.00."),
@@ -428,7 +428,7 @@ public class RunningACourse
     [Fact]
     public void only_a_moved_day_a_new_place_or_going_digital_is_logged_as_a_move_for_a_restore()
     {
-        ShapeChange[] moves =
+        ScheduleChange[] moves =
         [
             same with
             {
@@ -440,7 +440,7 @@ public class RunningACourse
             },
             To(ActivityShape.Digital),
         ];
-        ShapeChange[] others =
+        ScheduleChange[] others =
         [
             same with
             {
@@ -452,7 +452,7 @@ public class RunningACourse
 
         Assert.Equal(moves, moves.Concat(others).Where(IsLogged));
 
-        static bool IsLogged(ShapeChange change)
+        static bool IsLogged(ScheduleChange change)
         {
             var decision = course.Reshape(change, monday);
             var steps = new ActivityRemovals().RemovalsIn(
@@ -462,10 +462,10 @@ public class RunningACourse
         }
     }
 
-    private static string Subject(params ShapeChange[] changes) => Headline(changes).Subject;
+    private static string Subject(params ScheduleChange[] changes) => Headline(changes).Subject;
 
     /// <summary>The headline of one e-mail about all these changes, which are made on Monday.</summary>
-    private static ChangeHeadline Headline(params ShapeChange[] changes)
+    private static ChangeHeadline Headline(params ScheduleChange[] changes)
     {
         var activity = course;
         var untold = ScheduleDifference.None;

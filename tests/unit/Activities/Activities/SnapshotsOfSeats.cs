@@ -151,7 +151,7 @@ public class SnapshotsOfSeats
     private static PoolPlan? Larger(PoolPlan? plan) =>
         plan is { Capacity: { } seats } ? plan with { Capacity = seats + 1 } : plan;
 
-    private static ShapeChange Other(int seats, int chance)
+    private static ScheduleChange Other(int seats, int chance)
     {
         var change = chance switch
         {

@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
@@ -92,7 +92,7 @@ public class StartingItAgain
     public void a_non_organiser_cannot_repeat_an_activity() =>
         Assert.Equal("activity.not_organiser", held.PlanCopy(Editor(Bikuben), At(first)).Refusal?.Code);
 
-    private static ActivityAgain At(DateTime starts) => new(new(null, starts));
+    private static ActivityCopyRequest At(DateTime starts) => new(new(null, starts));
 
     private static Activity Again(OrganisationId by, DateTime starts) =>
         Propose(held.PlanCopy(Editor(by), At(starts)).Plan!);

@@ -37,7 +37,7 @@ public class TheConferenceOf2023
         SeatRules.Usual
     );
 
-    private static readonly ShapeChange overTheNet = To(ActivityShape.Digital) with
+    private static readonly ScheduleChange overTheNet = To(ActivityShape.Digital) with
     {
         Reason = real.GetProperty("whyChanged").GetProperty("nb").GetString()!,
     };

@@ -1,7 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Calendars;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
@@ -101,7 +101,7 @@ public class TimingDaysWithAProgramme
         Assert.Equal(hours, DaysOf(Saved(programme, shape)));
     }
 
-    private static Activity Saved(string programme, ShapeChange shape)
+    private static Activity Saved(string programme, ScheduleChange shape)
     {
         var change = ActivityChange.None with { Programme = [.. Sessions(programme)] };
         return conference.After(
@@ -119,7 +119,7 @@ public class TimingDaysWithAProgramme
             }
         );
 
-    private static ShapeChange Move(int day, string hours) =>
+    private static ScheduleChange Move(int day, string hours) =>
         To(ActivityShape.Physical) with
         {
             Days = [new(new(2026, 10, day), Session(hours).Starts) { Ends = Session(hours).Ends }],

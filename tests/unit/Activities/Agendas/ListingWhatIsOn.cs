@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Weekly;
 using static NetworkBackend.Tests.Agendas.Planned;
 

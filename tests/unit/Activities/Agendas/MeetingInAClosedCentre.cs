@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Weekly;
 using static NetworkBackend.Tests.Agendas.Planned;
 

@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using static NetworkBackend.Tests.Agendas.Planned;
 
 namespace NetworkBackend.Tests.Agendas;

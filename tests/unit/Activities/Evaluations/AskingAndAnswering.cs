@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Evaluations;
-using static NetworkBackend.Tests.Proceedings.Example;
+using static NetworkBackend.Tests.Minutes.Example;
 using Held = NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Evaluations;

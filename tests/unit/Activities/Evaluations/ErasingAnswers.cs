@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Evaluations;
 
 public class ErasingAnswers
 {
-    private static readonly ActivityStanding organiser = new(
+    private static readonly ActivityAccess organiser = new(
         ActivityState.Held,
         HasBegun: true,
         IsOrganiser: true,

@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Offerings;
 using NetworkBackend.Tests.Agendas;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Shared.PersonalData;
+using NetworkBackend.Formats.PersonalDataDetector;
 
 namespace NetworkBackend.Tests.PersonalData;
 

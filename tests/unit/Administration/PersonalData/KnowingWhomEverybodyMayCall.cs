@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.PersonalDataDetector;
 using NetworkBackend.PersonalData;
-using NetworkBackend.Shared.PersonalData;
 
 namespace NetworkBackend.Tests.PersonalData;
 

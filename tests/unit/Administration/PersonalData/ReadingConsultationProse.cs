@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Shared.PersonalData;
+using NetworkBackend.Formats.PersonalDataDetector;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Start;
 using Xunit.Abstractions;

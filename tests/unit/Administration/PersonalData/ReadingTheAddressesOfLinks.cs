@@ -1,6 +1,6 @@
+using NetworkBackend.Formats.PersonalDataDetector;
 using NetworkBackend.Html.Converting;
 using NetworkBackend.Requests.Hits;
-using NetworkBackend.Shared.PersonalData;
 
 namespace NetworkBackend.Tests.PersonalData;
 

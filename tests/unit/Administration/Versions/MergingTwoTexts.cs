@@ -1,5 +1,5 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.Diff;
 using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Tests.Versions;

@@ -1,5 +1,5 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -22,7 +22,7 @@ public class FinishingByTheLead
         }
 
         Assert.Distinct(tasks.Select(it => it.Change));
-        Assert.All(tasks, it => Assert.Equal((WaitingTypes.Signature, Deadline), (it.Type, it.Until)));
+        Assert.All(tasks, it => Assert.Equal((TaskTypes.Signature, Deadline), (it.Type, it.Until)));
     }
 
     [Fact]
@@ -32,7 +32,7 @@ public class FinishingByTheLead
 
         Assert.Equal((ConsultationState.Closed, null), (late.State, late.NextDueAt));
         Assert.Empty(TasksOf(Varres, late));
-        Assert.Equal(WaitingTypes.Finishing, TasksOf(Kbt, late).Single().Type);
+        Assert.Equal(TaskTypes.Finishing, TasksOf(Kbt, late).Single().Type);
         Assert.Empty(TasksOf(Kbt, late.After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))));
     }
 
@@ -97,7 +97,7 @@ public class FinishingByTheLead
 
     [Fact]
     public void a_draft_gives_the_parties_a_reading_task() =>
-        Assert.Equal(WaitingTypes.Reading, TasksOf(Varres, Begun).Single().Type);
+        Assert.Equal(TaskTypes.Reading, TasksOf(Varres, Begun).Single().Type);
 
     [Theory, InlineData("reservation", false), InlineData("earlier words", true)]
     public void reopening_drops_a_signature_whose_reservation_was_erased(string erased, bool isSigned)

@@ -1,5 +1,5 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -55,7 +55,7 @@ public class FixingTheFile
     {
         var late = finished.After(finished.ApplyDueSteps(nextYear));
         Assert.Null(late.Response.Submission);
-        Assert.Equal(WaitingTypes.Sending, TasksOf(Kbt, late, nextYear).Single().Type);
+        Assert.Equal(TaskTypes.Sending, TasksOf(Kbt, late, nextYear).Single().Type);
 
         var sent = late.After(late.ConfirmFileWasSent(lead, sentFile: null, nextYear));
 

@@ -1,6 +1,6 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.PersonalData;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -97,8 +97,8 @@ public class LookingForPersonalData
     }
 
     [Theory]
-    [InlineData("draft", WaitingTypes.Signing), InlineData("late", WaitingTypes.Finishing)]
-    [InlineData("statement", WaitingTypes.Finishing)]
+    [InlineData("draft", TaskTypes.Signing), InlineData("late", TaskTypes.Finishing)]
+    [InlineData("statement", TaskTypes.Finishing)]
     public void the_lead_has_a_task_for_as_long_as_a_finding_holds_the_text(string stage, string nextTask)
     {
         var dissent = Signing.VerdictOf(Bikuben, Verdict.Dissent) with
@@ -117,8 +117,8 @@ public class LookingForPersonalData
             it.ConfirmFinding(WorkContext(Person(Kbt)), it.PersonalDataFindings.Single().Finding.Id)
         );
 
-        Assert.Contains(WaitingTypes.Findings, TasksOfLead(held));
-        Assert.DoesNotContain(WaitingTypes.Findings, TasksOfLead(confirmed));
+        Assert.Contains(TaskTypes.Findings, TasksOfLead(held));
+        Assert.DoesNotContain(TaskTypes.Findings, TasksOfLead(confirmed));
         Assert.Contains(nextTask, TasksOfLead(confirmed));
 
         static IEnumerable<string> TasksOfLead(Consultation jointText) =>

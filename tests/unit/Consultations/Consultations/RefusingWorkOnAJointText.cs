@@ -1,6 +1,6 @@
-using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Formats.OsloTime;
 using static NetworkBackend.Consultations.ConsultationRefusals;
 using static NetworkBackend.Tests.Consultations.Example;
 

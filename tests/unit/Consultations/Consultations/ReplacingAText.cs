@@ -1,5 +1,5 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -12,7 +12,7 @@ public class ReplacingAText
         .After(it => it.WriteSection(WorkContext(Editor(Kbt)), 2, Section(1, "Vi sier nei."), Varres));
 
     private static IEnumerable<ResponseStep> Steps(Consultation of) =>
-        of.Response.PendingStepsFor(Varres, of.Deadline, false).Where(it => it.Type == WaitingTypes.Replaced);
+        of.Response.PendingStepsFor(Varres, of.Deadline, false).Where(it => it.Type == TaskTypes.Replaced);
 
     [Fact]
     public void replacing_another_organisations_text_gives_that_organisation_a_task() =>

@@ -1,5 +1,6 @@
+using NetworkBackend.Api.Updates;
 using NetworkBackend.Consultations;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -64,9 +65,9 @@ public class TellingTheLead
             left.After(left.ApplyDueSteps(Deadline.AddDays(1))),
         ];
 
-        Assert.Contains(StepsOf(Kbt, left), it => it.Type == WaitingTypes.Parties);
+        Assert.Contains(StepsOf(Kbt, left), it => it.Type == TaskTypes.Parties);
         Assert.All(ended, jointText =>
-            Assert.DoesNotContain(StepsOf(Kbt, jointText), it => it.Type == WaitingTypes.Parties)
+            Assert.DoesNotContain(StepsOf(Kbt, jointText), it => it.Type == TaskTypes.Parties)
         );
     }
 
@@ -88,7 +89,7 @@ public class TellingTheLead
         Assert.Equal([1, 1, 3], new[] { first, second, third }.Select(NumberOfNotice));
 
         static int NumberOfNotice(JointResponse response) =>
-            StepsOf(Varres, asked with { Response = response }).Single(it => it.Type == WaitingTypes.Decided).Change
+            StepsOf(Varres, asked with { Response = response }).Single(it => it.Type == TaskTypes.Decided).Change
             ?? 0;
     }
 
@@ -103,18 +104,18 @@ public class TellingTheLead
     }
 
     [Theory]
-    [InlineData(WaitingTypes.Signature, "", TaskOrigin.OwnStep)]
-    [InlineData(WaitingTypes.Finishing, "verdict_given commented", TaskOrigin.OwnStep)]
-    [InlineData(WaitingTypes.Finishing, "centres_reminded verdict_given", TaskOrigin.Reminder)]
-    [InlineData(WaitingTypes.Sending, "closed", TaskOrigin.Reminder)]
-    [InlineData(WaitingTypes.Submission, "", TaskOrigin.OwnStep)]
-    [InlineData(WaitingTypes.Submission, "centres_reminded verdict_given", TaskOrigin.Elsewhere)]
-    [InlineData(WaitingTypes.Signing, "section_written", TaskOrigin.Elsewhere)]
-    [InlineData(WaitingTypes.Signing, "response_frozen", TaskOrigin.Reminder)]
-    [InlineData(WaitingTypes.Signing, "lead_changed", TaskOrigin.Elsewhere)]
-    [InlineData(WaitingTypes.HearingMoved, "", TaskOrigin.OwnStep)]
-    [InlineData(WaitingTypes.HearingMoved, "changed", TaskOrigin.Elsewhere)]
-    [InlineData(WaitingTypes.Discussion, "", TaskOrigin.Elsewhere)]
+    [InlineData(TaskTypes.Signature, "", TaskOrigin.OwnStep)]
+    [InlineData(TaskTypes.Finishing, "verdict_given commented", TaskOrigin.OwnStep)]
+    [InlineData(TaskTypes.Finishing, "centres_reminded verdict_given", TaskOrigin.Reminder)]
+    [InlineData(TaskTypes.Sending, "closed", TaskOrigin.Reminder)]
+    [InlineData(TaskTypes.Submission, "", TaskOrigin.OwnStep)]
+    [InlineData(TaskTypes.Submission, "centres_reminded verdict_given", TaskOrigin.Elsewhere)]
+    [InlineData(TaskTypes.Signing, "section_written", TaskOrigin.Elsewhere)]
+    [InlineData(TaskTypes.Signing, "response_frozen", TaskOrigin.Reminder)]
+    [InlineData(TaskTypes.Signing, "lead_changed", TaskOrigin.Elsewhere)]
+    [InlineData(TaskTypes.HearingMoved, "", TaskOrigin.OwnStep)]
+    [InlineData(TaskTypes.HearingMoved, "changed", TaskOrigin.Elsewhere)]
+    [InlineData(TaskTypes.Discussion, "", TaskOrigin.Elsewhere)]
     public void the_origin_of_a_step_follows_from_the_events_since_the_lead_acted(
         string type,
         string events,

@@ -1,5 +1,5 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -13,8 +13,8 @@ public class TellingThePartiesOfTheEnd
         .Signed(Kbt, Varres);
 
     [Theory]
-    [InlineData(WaitingTypes.Sent, false), InlineData(WaitingTypes.Sent, true)]
-    [InlineData(WaitingTypes.GivenUp, false), InlineData(WaitingTypes.GivenUp, true)]
+    [InlineData(TaskTypes.Sent, false), InlineData(TaskTypes.Sent, true)]
+    [InlineData(TaskTypes.GivenUp, false), InlineData(TaskTypes.GivenUp, true)]
     public void each_other_party_has_one_notice_of_the_submission_or_abandonment_until_marked_as_seen(
         string type,
         bool isLate
@@ -23,7 +23,7 @@ public class TellingThePartiesOfTheEnd
         var now = isLate ? dayAfter : Noon;
         var jointText = asked.After(asked.ApplyDueSteps(now));
 
-        var ended = type == WaitingTypes.Sent ? jointText.After(jointText.Submit(now)) : GivenUp(jointText);
+        var ended = type == TaskTypes.Sent ? jointText.After(jointText.Submit(now)) : GivenUp(jointText);
 
         Assert.All([Varres, Bikuben], party => Assert.Equal(type, TasksOf(party, ended).Single().Type));
         Assert.Equal(Kbt, TasksOf(Varres, ended).Single().By);
@@ -63,7 +63,7 @@ public class TellingThePartiesOfTheEnd
 
         var resumed = ended.After(ended.Reopen(Editor(Kbt), "Likevel", "hash", Noon));
 
-        Assert.Equal(WaitingTypes.Resumed, TasksOf(Varres, resumed).Single().Type);
+        Assert.Equal(TaskTypes.Resumed, TasksOf(Varres, resumed).Single().Type);
     }
 
     [Theory, InlineData("sagatun"), InlineData("bikuben")]
@@ -75,7 +75,7 @@ public class TellingThePartiesOfTheEnd
         var joined = late.After(it => it.AddParty(WorkContext(Editor(Kbt), dayAfter), party));
 
         var task = TasksOf(party, joined).Single();
-        Assert.Equal((WaitingTypes.Signature, Kbt), (task.Type, task.By));
+        Assert.Equal((TaskTypes.Signature, Kbt), (task.Type, task.By));
         Assert.Empty(TasksOf(party, joined.Signed(party)));
     }
 

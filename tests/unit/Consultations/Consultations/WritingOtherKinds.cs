@@ -1,6 +1,7 @@
+using NetworkBackend.Api.Updates;
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Exports;
-using NetworkBackend.Waiting;
+using NetworkBackend.Formats.DocumentWriters;
+using NetworkBackend.StaffTasks;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -218,13 +219,13 @@ public class WritingOtherKinds
         Assert.Equal(PartyChangeKind.HearingReinstated, Assert.Single(reinstated.Response.ChangesUnseenBy(Kbt)).Kind);
     }
 
-    [Theory, InlineData(WaitingTypes.HearingMoved), InlineData(WaitingTypes.HearingCancelled)]
+    [Theory, InlineData(TaskTypes.HearingMoved), InlineData(TaskTypes.HearingCancelled)]
     public void an_owner_that_changes_the_hearing_is_named_to_the_lead_and_is_not_mailed(string type)
     {
         var consultation = SigningOf(oral).With(new LeadChanged(Varres, Kbt));
 
         var changed =
-            type == WaitingTypes.HearingMoved
+            type == TaskTypes.HearingMoved
                 ? Moved(consultation, days: 31)
                 : consultation.After(consultation.SetCancelled(Editor(Kbt), isCancelled: true));
 

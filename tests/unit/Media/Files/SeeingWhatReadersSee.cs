@@ -1,7 +1,8 @@
 using NetworkBackend.Api.Files.Reading;
 using NetworkBackend.Files;
+using NetworkBackend.Formats.PdfAndOfficeText;
+using NetworkBackend.Formats.PersonalDataDetector;
 using NetworkBackend.PersonalData;
-using NetworkBackend.Shared.PersonalData;
 
 namespace NetworkBackend.Tests.Files;
 

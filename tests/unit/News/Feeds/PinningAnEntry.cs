@@ -1,4 +1,4 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Feeds;
 using NetworkBackend.Networks;
 using NetworkBackend.Updates;

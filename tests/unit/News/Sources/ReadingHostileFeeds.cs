@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Reading;
 using NetworkBackend.Html;
-using NetworkBackend.Sources.Cleaning;
-using NetworkBackend.Sources.Reading;
 using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Tests.Faults;
 

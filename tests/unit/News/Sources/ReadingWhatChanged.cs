@@ -1,6 +1,6 @@
 using System.Text;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Sources;
-using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Sources.Fetching;
 
 namespace NetworkBackend.Tests.Sources;

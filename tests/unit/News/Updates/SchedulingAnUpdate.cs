@@ -1,4 +1,4 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Updates.Example;
 

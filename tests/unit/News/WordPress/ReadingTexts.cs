@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Silo.WordPress;
-using NetworkBackend.Sources.Cleaning;
 
 namespace NetworkBackend.Tests.WordPress;
 

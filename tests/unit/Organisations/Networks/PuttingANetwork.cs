@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Tests.Networks;
 

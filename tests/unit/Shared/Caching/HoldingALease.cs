@@ -131,16 +131,16 @@ public sealed class HoldingALease : IDisposable
             await _calls.Reader.WaitToReadAsync();
         }
 
-        public Task Announce(long position, CancellationToken cancellation) => throw new NotSupportedException();
+        public Task AnnouncePosition(long position, CancellationToken cancellation) => throw new NotSupportedException();
 
-        public Task<PublicVersion> Follow(string gateway, PublicVersion? known, CancellationToken cancellation)
+        public Task<PublicVersion> RenewLease(string gateway, PublicVersion? known, CancellationToken cancellation)
         {
             TaskCompletionSource<PublicVersion> call = new();
             _calls.Writer.TryWrite(call);
             return call.Task;
         }
 
-        public Task Leave(string gateway, CancellationToken cancellation)
+        public Task ReleaseLease(string gateway, CancellationToken cancellation)
         {
             WasLeft = true;
             return Task.CompletedTask;

@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
-using NetworkBackend.Shared.Exports;
-using NetworkBackend.Shared.Exports.Pages;
+using NetworkBackend.Formats.DocumentWriters;
+using NetworkBackend.Formats.DocumentWriters.Pages;
 using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Exports;

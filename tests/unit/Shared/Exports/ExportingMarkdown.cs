@@ -3,9 +3,9 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using Markdig;
 using Markdig.Extensions.AutoIdentifiers;
-using NetworkBackend.Shared.Exports;
-using NetworkBackend.Shared.Exports.Markup;
-using NetworkBackend.Shared.Exports.Passages;
+using NetworkBackend.Formats.DocumentWriters;
+using NetworkBackend.Formats.DocumentWriters.Markup;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using NetworkBackend.Tests.Faults;
 using Xunit.Abstractions;
 

@@ -1,10 +1,10 @@
 using AngleSharp.Html.Parser;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
+using NetworkBackend.Formats.DocumentWriters;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using NetworkBackend.Html;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Shared.Exports;
-using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Tests.Exports;
 

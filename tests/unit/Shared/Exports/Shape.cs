@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Formats.DocumentWriters.Pages;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using NetworkBackend.Html;
-using NetworkBackend.Shared.Exports.Pages;
-using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Tests.Exports;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Shared.Search.Words;
+using NetworkBackend.Formats.WordForms;
 using NetworkBackend.Tests.Faults;
 using Xunit.Abstractions;
 

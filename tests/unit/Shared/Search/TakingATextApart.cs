@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.WordForms;
 using NetworkBackend.Shared.Search;
-using NetworkBackend.Shared.Search.Words;
 using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Search;

@@ -1,6 +1,7 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.Diff.Merging;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Tests.Texts;
 

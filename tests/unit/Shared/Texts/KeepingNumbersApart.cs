@@ -1,7 +1,7 @@
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Reading.Markup;
 using NetworkBackend.Html;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Sources.Cleaning;
-using NetworkBackend.Sources.Reading.Markup;
 
 namespace NetworkBackend.Tests.Texts;
 

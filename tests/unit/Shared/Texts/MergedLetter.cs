@@ -1,5 +1,5 @@
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.Diff.Merging;
 
 namespace NetworkBackend.Tests.Texts;
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.Diff;
 
 namespace NetworkBackend.Tests.Texts;
 

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Tests.Texts;
 

@@ -1,8 +1,8 @@
 using AngleSharp.Html.Parser;
+using NetworkBackend.Formats.DocumentWriters.Markup;
+using NetworkBackend.Formats.DocumentWriters.Passages;
 using NetworkBackend.Html;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Shared.Exports.Markup;
-using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Tests.Texts;
 

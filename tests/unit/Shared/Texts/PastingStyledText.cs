@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.DocumentWriters;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Shared.Exports;
 using NetworkBackend.Web.Desk.Pasting;
 
 namespace NetworkBackend.Tests.Texts;

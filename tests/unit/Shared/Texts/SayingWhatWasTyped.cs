@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.DocumentWriters;
 using NetworkBackend.Html;
-using NetworkBackend.Shared.Exports;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Tests.Exports;
 using NetworkBackend.Tests.Faults;

@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.Diff.Merging;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Footnotes;
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Shared.Texts.Merging;
 using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Texts;

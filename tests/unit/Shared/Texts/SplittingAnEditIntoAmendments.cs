@@ -1,4 +1,5 @@
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Texts;

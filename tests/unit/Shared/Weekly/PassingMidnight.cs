@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.Weekly;

@@ -1,15 +1,15 @@
 using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.CheckInLinks;
 using NetworkBackend.Web.Desk.Activities.Editing;
 using NetworkBackend.Web.Desk.Activities.Evaluations;
 using NetworkBackend.Web.Desk.Activities.Organisers;
 using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Help;
-using NetworkBackend.Web.Desk.Updates;
-using NetworkBackend.Web.SignUps;
 using NetworkBackend.Web.Desk.Tasks;
+using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.SignUps;
 
 namespace NetworkBackend.Web.Desk.Activities;
 

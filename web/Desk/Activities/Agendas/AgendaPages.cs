@@ -3,7 +3,7 @@ using NetworkBackend.Offerings;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.FollowedCalendars;
+using NetworkBackend.Web.Desk.ExternalCalendars;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.Offerings.Importing;
@@ -41,7 +41,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
         {
             HelpTopics = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings],
             Icon = DeskIcon.Date,
-            Subpages = [ImportPages.MenuEntry, FollowedCalendarPages.MenuEntry, MenuEntryForServiceEvaluation],
+            Subpages = [ImportPages.MenuEntry, ExternalCalendarPages.MenuEntry, MenuEntryForServiceEvaluation],
         };
 
     public static DeskMenuEntry MenuEntryForMembers { get; } =
@@ -65,7 +65,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
 
     private async Task<DeskResponse> ShowMentions(DeskRequest request, CancellationToken cancellation)
     {
-        var mentions = await grains.Mentions.List(request.By, request.Organisation, state: null, cancellation);
+        var mentions = await grains.PartnerConsent.List(request.By, request.Organisation, state: null, cancellation);
         return await renderer.RenderDeskPage<MentionsPage>(request.Context, mentions);
     }
 
@@ -81,8 +81,8 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
         var key = request.ReadText("om");
         var refusal =
             answer != MentionButtons.Decline && request.ReadNumber("sett") is { } seen
-                ? await grains.Mentions.Agree(command, request.Organisation, key, seen, cancellation)
-                : await grains.Mentions.Answer(
+                ? await grains.PartnerConsent.GiveConsent(command, request.Organisation, key, seen, cancellation)
+                : await grains.PartnerConsent.AnswerConsentRequest(
                     command,
                     request.Organisation,
                     key,
@@ -130,7 +130,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
             );
         var offerings = before is not null
             ? null
-            : await grains.OfferingQueries.DaysOf(
+            : await grains.OfferingQueries.ListWithDates(
                 by,
                 centre,
                 request.Context.Site.Now,

@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.VisitCounts;
 using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Layout;
@@ -11,7 +11,7 @@ namespace NetworkBackend.Web.Desk.Agendas;
 public sealed record TodayModel(TodaysProgramme Programme, ImmutableArray<HostedEntry> Hosted)
 {
     /// <summary>What the site says about the house now; null for a member organisation.</summary>
-    public Door? Door { get; init; }
+    public OpeningStatus? Door { get; init; }
 
     /// <summary>Today's visits to the house; null if unknown.</summary>
     public int? Visits { get; init; }
@@ -20,14 +20,14 @@ public sealed record TodayModel(TodaysProgramme Programme, ImmutableArray<Hosted
     {
         var at = request.Context;
         var today = at.Site.Today;
-        var programme = at.Grains.ProgrammeQueries.Today(request.By, request.Organisation, cancellation);
+        var programme = at.Grains.ProgrammeQueries.GetToday(request.By, request.Organisation, cancellation);
         if (!at.IsCentre)
         {
             return new(await programme, Hosted: []);
         }
 
         var hosted = await HostedEntry.Load(request, today, today, cancellation);
-        var doors = await at.Grains.DoorQueries.Some([request.Organisation], at.Site.Now, cancellation);
+        var doors = await at.Grains.OpeningHoursQueries.ListStatusesOfCentres([request.Organisation], at.Site.Now, cancellation);
         var visits = await at.Grains.VisitCounts(request.Organisation).Get(request.By, today.Year, cancellation);
         return new(await programme, hosted)
         {

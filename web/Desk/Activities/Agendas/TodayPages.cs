@@ -3,7 +3,7 @@ using NetworkBackend.Offerings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Tasks;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -101,7 +101,7 @@ internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : ID
         }
 
         var command = request.CreateCommand($":{id}@{count.Day:O}", stored.Value.Version);
-        var counted = await offering.Count(command, count.Day, count.People, cancellation);
+        var counted = await offering.RecordHeadCount(command, count.Day, count.People, cancellation);
         return counted.Refusal;
     }
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.OpeningHours;
 using NetworkBackend.Web.Words;
 using NetworkBackend.Weekly;
 

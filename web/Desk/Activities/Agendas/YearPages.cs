@@ -45,7 +45,7 @@ internal sealed class YearPages(IGrainFactory grains, PageRenderer renderer) : I
         var year = isNumber && asked >= YearModel.FirstYear && asked <= current ? asked : current;
         return new(
             year,
-            await grains.ProgrammeQueries.Figures(request.By, new(request.Organisation, year), cancellation)
+            await grains.ProgrammeQueries.GetYearStatistics(request.By, new(request.Organisation, year), cancellation)
         );
     }
 }

@@ -6,7 +6,7 @@ using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Versions;
@@ -108,8 +108,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         var saved = publishes
-            ? await grains.Offering(before.Id).ChangeAndPublish(edit.Command, facts, cancellation)
-            : await grains.Offering(before.Id).ChangeSeries(edit.Command, facts, cancellation);
+            ? await grains.Offering(before.Id).EditAndPublish(edit.Command, facts, cancellation)
+            : await grains.Offering(before.Id).EditSeries(edit.Command, facts, cancellation);
         var address = UnchangedTranslations.AddToUrl(
             request.Context.Links.Offering(before.Id),
             before.Facts.Texts,
@@ -141,7 +141,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
 
         var times = facts.Times with { Exceptions = before.Facts.Times.Exceptions };
         PlannedChange planned = new(before.Owner, before.Id, times, Price: facts.Price ?? "");
-        var days = await grains.ProgrammeQueries.DaysLostBy(request.By, planned, cancellation);
+        var days = await grains.ProgrammeQueries.PreviewLostDays(request.By, planned, cancellation);
         if (days.IsEmpty)
         {
             return await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation);
@@ -252,7 +252,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var done = await (
             answer switch
             {
-                OfferingDateButtons.GoAhead => offering.GoOn(
+                OfferingDateButtons.GoAhead => offering.ExemptFromClosing(
                     request.CreateCommand(),
                     [day],
                     goesOn: true,
@@ -298,7 +298,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     )
     {
         DateNote note = new(day, request.ReadLineOrNull(NoteField, DateNoteLimits.Text));
-        var written = await grains.Offering(id).WriteNote(request.CreateCommand(), note, cancellation);
+        var written = await grains.Offering(id).SetDateNote(request.CreateCommand(), note, cancellation);
         var message = note.Text is null ? OfferingMessages.NoteErased : OfferingMessages.NoteSaved;
         return written.Succeeded
             ? RedirectToOffering(request, message)
@@ -317,7 +317,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         CancellationToken cancellation
     )
     {
-        var programme = await grains.ProgrammeQueries.Read(
+        var programme = await grains.ProgrammeQueries.ListEntries(
             request.By,
             new(request.Organisation, day, day),
             cancellation
@@ -394,7 +394,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         var command = request.CreateCommand(expected: stored.Value.Version);
-        var counted = await offering.CountDays(command, counts, cancellation);
+        var counted = await offering.RecordHeadCounts(command, counts, cancellation);
         return counted.Refusal;
     }
 
@@ -432,7 +432,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         CancellationToken cancellation
     )
     {
-        var done = await grains.Offering(savedOffering.Id).Check(request.CreateCommand(), cancellation);
+        var done = await grains.Offering(savedOffering.Id).ConfirmUpToDate(request.CreateCommand(), cancellation);
         return done.Succeeded
             ? RedirectBack(request, OfferingMessages.Confirmed)
             : await Show(request.WithError(done.Refusal), cancellation);
@@ -477,7 +477,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
                 ? await grains
                     .Offering(savedOffering.Id)
                     .Redact(request.CreateCommand(), request.Context.Words.ErasedByCentre, cancellation)
-                : await grains.Offering(savedOffering.Id).Move(request.CreateCommand(), to, cancellation);
+                : await grains.Offering(savedOffering.Id).SetState(request.CreateCommand(), to, cancellation);
         if (!moved.Succeeded)
         {
             return await Show(request.WithError(moved.Refusal), cancellation);
@@ -518,7 +518,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
                 : OfferingForm
                     .New(
                         request.Context,
-                        (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile
+                        (await grains.CentreQueries.GetForDisplay(request.Organisation, cancellation))?.Profile
                     )
                     .WithFormFields(
                         request,
@@ -550,7 +550,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var first = request.Context.Site.Today.AddDays(-DaysCounted);
         var past = await ReadOfferingDates(request, now.AddDays(-DaysCounted), DaysCounted, int.MaxValue, cancellation);
         var held = past.Dates.Where(it => it.Offering!.Id == offering.Id && it.Starts <= now && !it.IsCancelled);
-        var changes = await grains.Offering(offering.Id).ComparePastDates(request.By, first, cancellation);
+        var changes = await grains.Offering(offering.Id).GetPastDateChanges(request.By, first, cancellation);
         var counted = offering.Counts.Select(it => it.Day).Where(it => it >= first);
         var chosen = await ReadChosenDays(request, offering, first, cancellation);
         return [.. changes.Correct(held.Select(OfferingForm.DayOf)).Union(counted).Union(chosen)];
@@ -592,5 +592,5 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         int days,
         int maxCount,
         CancellationToken cancellation
-    ) => grains.OfferingQueries.DaysOf(request.By, request.Organisation, from, days, maxCount, cancellation);
+    ) => grains.OfferingQueries.ListWithDates(request.By, request.Organisation, from, days, maxCount, cancellation);
 }

@@ -1,5 +1,5 @@
 using NetworkBackend.Web.Desk.Help;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 

@@ -90,7 +90,7 @@ internal sealed class VisitPages(IGrainFactory grains, PageRenderer renderer, Ta
         var words = request.Context.Words;
         var changes = VisitFields.ReadChanges(request);
         var visits = grains.VisitCounts(request.Organisation);
-        var outcome = await visits.Count(request.CreateCommand(), changes, cancellation);
+        var outcome = await visits.RecordCounts(request.CreateCommand(), changes, cancellation);
         if (outcome.Refusal is not { Kind: RefusalKind.Conflict, Elements: { } overtaken })
         {
             return outcome.Succeeded ? null : words.RefusalMessageFor(outcome.Refusal);

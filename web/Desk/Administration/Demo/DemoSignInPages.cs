@@ -98,7 +98,7 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
         {
             if (
                 KeyId.In(code) is not { } id
-                || (await grains.ApiKey(id).LinkTarget(code, cancellation)).Value is not { } target
+                || (await grains.ApiKey(id).GetSignInLinkTarget(code, cancellation)).Value is not { } target
             )
             {
                 break;

@@ -29,7 +29,7 @@ internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
     private async Task<DeskResponse> DeclareBackupLocation(DeskRequest request, CancellationToken cancellation)
     {
         var isElsewhere = request.ReadText("hvor") == BackupButtons.Elsewhere;
-        var refusal = await grains.Maintenance.DeclareBackups(request.By, isElsewhere, cancellation);
+        var refusal = await grains.Maintenance.DeclareExternalBackups(request.By, isElsewhere, cancellation);
         var message = isElsewhere ? OperationMessages.BackupWarningsOff : OperationMessages.BackupWarningsOn;
         return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? message : null);
     }
@@ -42,7 +42,7 @@ internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
 
     private async Task<DeskResponse> DeclareWatched(DeskRequest request, CancellationToken cancellation)
     {
-        var refusal = await grains.Maintenance.DeclareWatched(request.By, cancellation);
+        var refusal = await grains.Maintenance.DeclareManualMonitoring(request.By, cancellation);
         return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? OperationMessages.WatchingDeclared : null);
     }
 }

@@ -102,7 +102,7 @@ internal sealed class OperationPages(
             : [];
         OperationModel installation = new(
             centres,
-            await grains.KeyQueries.Sessions(request.By, cancellation),
+            await grains.KeyQueries.ListSessions(request.By, cancellation),
             await LoadStatus(request.By, cancellation)
         )
         {
@@ -118,7 +118,7 @@ internal sealed class OperationPages(
         await renderer.RenderDeskPage<OutagePage>(request.Context, await LoadStatus(request.By, cancellation));
 
     private async Task<StatusModel> LoadStatus(Caller by, CancellationToken cancellation) =>
-        new((await grains.StatusQueries.Read(by, cancellation)).Value!, dashboard.IsOn, proxyFaults.RecentFaults);
+        new((await grains.StatusQueries.GetStatus(by, cancellation)).Value!, dashboard.IsOn, proxyFaults.RecentFaults);
 
     private async Task<DeskResponse> ShowKeys(DeskRequest request, CancellationToken cancellation)
     {
@@ -129,7 +129,7 @@ internal sealed class OperationPages(
 
     private async Task<DeskResponse> ShowDevices(DeskRequest request, CancellationToken cancellation)
     {
-        var sessions = await grains.KeyQueries.Sessions(request.By, cancellation);
+        var sessions = await grains.KeyQueries.ListSessions(request.By, cancellation);
         return await renderer.RenderDeskPage<OperatorDevicesPage>(request.Context, sessions);
     }
 

@@ -17,7 +17,7 @@ internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer render
     )
     {
         ImmutableArray<string> confirmed = [.. PersonalDataQuestion.ReadConfirmedIds(request.SubmittedFields)];
-        var findings = await grains.PublicationCheck.Find(
+        var findings = await grains.PublicationCheck.ListFindings(
             new PublicationTexts(
                 request.Organisation,
                 [.. form.Texts.Select(it => it.Text)],

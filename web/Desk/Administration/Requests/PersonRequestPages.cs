@@ -60,7 +60,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     private async Task<DeskResponse> FindPeople(DeskRequest request, CancellationToken cancellation)
     {
         var found = await RequestsGrainFor(request)
-            .Find(CommandWithRandomId(request), request.ReadLine("sok"), cancellation);
+            .SearchPeople(CommandWithRandomId(request), request.ReadLine("sok"), cancellation);
         return found.Succeeded
             ? await RenderSearchPage(request, found.Value)
             : await RenderSearchPage(request.WithError(found.Refusal), null);
@@ -69,7 +69,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     private async Task<DeskResponse> ShowStoredData(DeskRequest request, CancellationToken cancellation)
     {
         var subject = ReadSubject(request);
-        var data = await RequestsGrainFor(request).Show(CommandWithRandomId(request), subject, cancellation);
+        var data = await RequestsGrainFor(request).DiscloseSubjectData(CommandWithRandomId(request), subject, cancellation);
         if (!data.Succeeded)
         {
             return await RenderSearchPage(request.WithError(data.Refusal), null);
@@ -87,7 +87,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
 
     private async Task<DeskResponse> ErasePersonData(DeskRequest request, CancellationToken cancellation)
     {
-        var left = await RequestsGrainFor(request).Erase(request.CreateCommand(), ReadSubject(request), cancellation);
+        var left = await RequestsGrainFor(request).EraseSubjectData(request.CreateCommand(), ReadSubject(request), cancellation);
         if (left.Refusal?.Code == "request.last_leader")
         {
             return await RenderSearchPage(

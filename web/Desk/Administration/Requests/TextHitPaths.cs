@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Consultations;
+using NetworkBackend.Minutes;
 using NetworkBackend.Offerings;
-using NetworkBackend.Proceedings;
 using NetworkBackend.Requests;
 using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Activities.Reports;
@@ -10,7 +10,7 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Members;
 using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Offerings;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.Responses;
 using NetworkBackend.Web.Desk.SitePages;
@@ -53,7 +53,7 @@ internal static class TextHitPaths
 
     private static string NotesOrMinutesPath(ActivityLinks activity, PartId? part) =>
         part is { Question: not null } notes
-            ? activity.GroupNotes(ProceedingsPages.FormatPartIdForUrl(notes))
+            ? activity.GroupNotes(MinutesPages.FormatPartIdForUrl(notes))
             : activity.Minutes;
 
     /// <summary>The reasons for removing offerings and joint texts stand among the tasks.</summary>

@@ -1,6 +1,6 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Requests;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Responses.Erasures;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;

@@ -20,7 +20,7 @@ internal static class LostSignUps
         CancellationToken cancellation
     )
     {
-        var restored = await grains.Installation.RestoredAt(cancellation);
+        var restored = await grains.Installation.GetLastRestoreTime(cancellation);
         var isRecent = request.Context.Site.Now - restored < explainedFor;
         if (!isRecent)
         {

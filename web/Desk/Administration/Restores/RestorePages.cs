@@ -31,7 +31,7 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
     {
         List<RestoreNote> notes = [];
         foreach (
-            var note in await grains.Restores.Notes(
+            var note in await grains.Restores.ListNotes(
                 request.By,
                 request.Organisation,
                 request.Context.Words.Language,
@@ -59,7 +59,7 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
             return await ShowRestoreTasks(request.WithError(words.HiddenTextIsEmpty), cancellation);
         }
 
-        var refusal = await grains.Restores.ShowAgain(
+        var refusal = await grains.Restores.RepublishHiddenPart(
             request.CreateCommand(),
             request.Organisation,
             request.ReadText(PartField),
@@ -79,7 +79,7 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
 
     private async Task<DeskResponse> MarkRestoreTaskDone(DeskRequest request, CancellationToken cancellation)
     {
-        var refusal = await grains.Restores.Answer(
+        var refusal = await grains.Restores.CompleteTask(
             request.By,
             request.Organisation,
             request.ReadText("oppgave"),
@@ -92,7 +92,7 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
 
     private async Task<DeskResponse> ShowRepeatedSteps(DeskRequest request, CancellationToken cancellation)
     {
-        var steps = await grains.Restores.Repeated(request.By, request.Context.Words.Language, cancellation);
+        var steps = await grains.Restores.ListReplayedSteps(request.By, request.Context.Words.Language, cancellation);
         return await renderer.RenderDeskPage<RepeatedStepsPage>(request.Context, steps);
     }
 
@@ -104,7 +104,7 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
             return note;
         }
 
-        var registration = await grains.Activity(activity).Registration(by, id, cancellation);
+        var registration = await grains.Activity(activity).GetRegistration(by, id, cancellation);
         return registration.Value?.Details?.Name is { } name ? note with { Title = $"{note.Title}: {name}" } : note;
     }
 }

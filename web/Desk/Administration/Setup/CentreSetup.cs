@@ -47,7 +47,7 @@ public sealed record CentreSetup(
         CancellationToken cancellation
     )
     {
-        var signs = await grains.SignsOfLifeQueries.OfAllCentres(by, cancellation);
+        var signs = await grains.SignsOfLifeQueries.ListForAllCentres(by, cancellation);
         return [.. await Task.WhenAll(centres.Select(it => LoadForCentre(grains, by, it, signs, cancellation)))];
     }
 
@@ -61,7 +61,7 @@ public sealed record CentreSetup(
     {
         var staff = await PaginatedLists.ReadAll<StaffView>(
             async (last, limit) =>
-                (await grains.PersonQueries.Staff(by, centre.Id, last?.Person.Value, limit, cancellation)).Value
+                (await grains.PersonQueries.ListStaff(by, centre.Id, last?.Person.Value, limit, cancellation)).Value
         );
         var sources = await PaginatedLists.ReadAll<SourceView>(
             async (last, limit) =>

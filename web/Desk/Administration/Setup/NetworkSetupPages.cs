@@ -50,7 +50,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
     ) =>
         PaginatedLists.ReadAll<MembershipView>(
             (last, limit) =>
-                grains.NetworkQueries.Members(
+                grains.NetworkQueries.ListMembershipsOfNetwork(
                     network,
                     new MembershipFilter(MembershipState.Active, role),
                     last?.Member.Value,
@@ -93,7 +93,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
             return await ShowNewNetworkForm(request.WithError(question));
         }
 
-        var added = await grains.Network(id).Put(request.CreateCommand(expected: 0), profile, cancellation);
+        var added = await grains.Network(id).SaveProfile(request.CreateCommand(expected: 0), profile, cancellation);
         var next = profile.Kind == NetworkKind.National ? DeskLinks.Operation : SetupPaths.Network(id);
         return added.Succeeded
             ? DeskResponse.Redirect(next, NetworkMessages.Started)
@@ -130,7 +130,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         var profile = network.Profile with { Name = request.ReadLine("navn", 200) };
         var renamed = await grains
             .Network(network.Id)
-            .Put(request.CreateCommand(expected: network.Version), profile, cancellation);
+            .SaveProfile(request.CreateCommand(expected: network.Version), profile, cancellation);
         return await RedirectOrShowRefusal(request, network, renamed.Refusal, NetworkMessages.Renamed, cancellation);
     }
 
@@ -153,7 +153,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         }
 
         var command = request.CreateCommand();
-        var synced = await grains.MembershipSync(network.Id, command).Sync(command, entries, cancellation);
+        var synced = await grains.MembershipSync(network.Id, command).SyncMembers(command, entries, cancellation);
         var refused = synced.Succeeded
             ? synced.Value.Where(it => it.Result == SyncResult.Refused).Select(it => it.Member).ToArray()
             : [];
@@ -177,7 +177,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
             return DeskResponse.Redirect(SetupPaths.Network(network.Id));
         }
 
-        var left = await grains.Membership(network.Id, member).Leave(request.CreateCommand(), cancellation);
+        var left = await grains.Membership(network.Id, member).End(request.CreateCommand(), cancellation);
         return await RedirectOrShowRefusal(request, network, left.Refusal, NetworkMessages.MemberRemoved, cancellation);
     }
 

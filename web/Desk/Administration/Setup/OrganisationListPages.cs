@@ -51,7 +51,7 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
 
             var added = await grains
                 .Member(organisation.Id)
-                .Put(request.CreateCommand($":{number}", expected: 0), organisation.Profile, cancellation);
+                .SaveProfile(request.CreateCommand($":{number}", expected: 0), organisation.Profile, cancellation);
             results.Add(
                 added.Succeeded
                     ? organisation with

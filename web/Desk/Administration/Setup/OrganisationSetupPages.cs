@@ -56,7 +56,7 @@ internal sealed class OrganisationSetupPages(IGrainFactory grains, PageRenderer 
             Values: [],
             Board: null
         );
-        var made = await grains.Centre(id).Put(request.CreateCommand(expected: 0), profile, cancellation);
+        var made = await grains.Centre(id).SaveProfile(request.CreateCommand(expected: 0), profile, cancellation);
         return made.Succeeded
             ? DeskResponse.Redirect(DeskLinks.Of(id).Colleagues, OperationMessages.CentreAdded)
             : await ShowCentres(request.WithError(made.Refusal), cancellation);
@@ -85,7 +85,7 @@ internal sealed class OrganisationSetupPages(IGrainFactory grains, PageRenderer 
         var kind = request.Context.Words.OrganisationKinds.Any(it => it.Kind == chosen) ? chosen : "ngo";
         var made = await grains
             .Member(id)
-            .Put(
+            .SaveProfile(
                 request.CreateCommand(expected: 0),
                 new MemberProfile(kind, name, request.ReadLineOrNull("nummer", 20), null),
                 cancellation

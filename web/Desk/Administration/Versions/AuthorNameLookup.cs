@@ -16,7 +16,7 @@ internal sealed class AuthorNameLookup(IGrainFactory grains)
     )
     {
         var staff = request.Context.Organisation is { } ownOrganisation
-            ? (await grains.PersonQueries.Staff(request.By, ownOrganisation, null, MaxStaff, cancellation)).Value
+            ? (await grains.PersonQueries.ListStaff(request.By, ownOrganisation, null, MaxStaff, cancellation)).Value
             : [];
         return (staff.IsDefault ? [] : staff)
             .Where(one => one.Details?.Name is { Length: > 0 })

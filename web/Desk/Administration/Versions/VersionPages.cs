@@ -110,7 +110,7 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
                     field.Label,
                     old == field.DisplayValue
                         ? [new(RunKind.Kept, field.DisplayValue)]
-                        : await grains.VersionQueries.Compare(old, field.DisplayValue, cancellation)
+                        : await grains.VersionQueries.ListDifferences(old, field.DisplayValue, cancellation)
                 )
             );
         }

@@ -28,7 +28,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             return request.RedirectToSectionList();
         }
 
-        var response = (await grain.Response(request.By, cancellation)).Value;
+        var response = (await grain.GetResponse(request.By, cancellation)).Value;
         var model = response is null
             ? await LoadModelWithoutResponse(request, consultation, cancellation)
             : await LoadModelWithResponse(request, consultation, response, cancellation);
@@ -83,7 +83,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             ? await grain.GetChangesSinceReading(request.By, request.Organisation, cancellation)
             : null;
         var focus = PageFocus.Read(request, consultation.Id);
-        var submission = (await grain.Submission(request.By, cancellation)).Value;
+        var submission = (await grain.GetSubmission(request.By, cancellation)).Value;
         ManageResponseModel model = new(consultation, response)
         {
             Sections = [.. sections.OfType<DiscussedSection>()],
@@ -91,7 +91,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             Discussion = discussion.Value,
             Focus = focus,
             PartiesWithoutMail = request.Context.MayEdit
-                ? await grains.Attention.WithoutNotifiedStaff(response.Centres, cancellation)
+                ? await grains.NotificationSettings.ListOrganisationsWithoutNotifiedStaff(response.Centres, cancellation)
                 : [],
             Changes = changes?.Value ?? new(Sections: []),
             UnconfirmedFindings = (
@@ -99,9 +99,9 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             ).OrEmpty(),
             Submission = submission is { IsFixedFile: false } ? submission : null,
             TextParts = response.Allows(ResponseAction.Redact)
-                ? await grain.FindPartsWithWords(request.By, words: "", cancellation)
+                ? await grain.ListPartsWithWords(request.By, words: "", cancellation)
                 : [],
-            RemovableParties = await grain.RemovableParties(request.By, cancellation),
+            RemovableParties = await grain.ListRemovableParties(request.By, cancellation),
             UnseenPartyChanges = waiting?.PartyChanges ?? [],
             SuggestedContact = await SuggestContact(request, grain, response, cancellation),
         };
@@ -130,7 +130,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         CancellationToken cancellation
     )
     {
-        var section = (await grain.Section(request.By, number, cancellation)).Value;
+        var section = (await grain.GetSection(request.By, number, cancellation)).Value;
         return section is null ? null : new(section.Section, section.Text);
     }
 
@@ -181,7 +181,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             return null;
         }
 
-        var kept = await grain.FindKeptContact(request.By, cancellation);
+        var kept = await grain.GetRetainedContact(request.By, cancellation);
         if (!preview.IsLeadSender)
         {
             return kept;
@@ -195,7 +195,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             return new(kept.Name, kept.Telephone ?? centre?.Telephone, kept.Email ?? centre?.Email);
         }
 
-        var found = await grains.PersonQueries.Staff(request.By, request.Organisation, null, AtOnce, cancellation);
+        var found = await grains.PersonQueries.ListStaff(request.By, request.Organisation, null, AtOnce, cancellation);
         var staff = found.Value;
         var name = staff.IsDefault ? null : staff.FirstOrDefault(one => one.Person == request.By.Person)?.Details?.Name;
         return new(name, centre?.Telephone, centre?.Email);
@@ -211,7 +211,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             return [];
         }
 
-        var memberships = await grains.NetworkQueries.Members(
+        var memberships = await grains.NetworkQueries.ListMembershipsOfNetwork(
             national.Id,
             new MembershipFilter(MembershipState.Active, "coordinator"),
             null,

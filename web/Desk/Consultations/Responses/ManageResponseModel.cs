@@ -1,8 +1,8 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.Diff.Merging;
 using NetworkBackend.Html;
 using NetworkBackend.Html.Editing;
 using NetworkBackend.Html.Footnotes;
-using NetworkBackend.Shared.Texts.Merging;
 using NetworkBackend.Web.Desk.Comparisons;
 using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Responses.Outlines;

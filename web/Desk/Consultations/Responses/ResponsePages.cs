@@ -48,7 +48,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         if (
             request.RouteId<ConsultationId>() is not { } id
             || request.ReadNumber("del") is not { } section
-            || (await grains.Consultation(id).Response(request.By, cancellation)).Value is not { } response
+            || (await grains.Consultation(id).GetResponse(request.By, cancellation)).Value is not { } response
         )
         {
             return DeskResponse.Redirect(request.Context.Links.Responses);
@@ -154,7 +154,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                         await grain.WithdrawDecline(request.CreateCommand(), request.Organisation, cancellation)
                     ).Refusal,
                     ResponseButtons.EraseHeadline => (
-                        await grain.Redact(request.CreateCommand(), HeadlineRedaction(request), cancellation)
+                        await grain.RedactResponse(request.CreateCommand(), HeadlineRedaction(request), cancellation)
                     ).Refusal,
                     ResponseButtons.Close => (await grain.Close(request.CreateCommand(), cancellation)).Refusal,
                     ResponseButtons.Reopen => (
@@ -211,7 +211,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         var findings = (await grain.ListPersonalDataFindings(request.By, false, 0, AtOnce, cancellation))
             .OrEmpty()
             .RemoveAll(one => one.Section is null);
-        if (findings.IsEmpty || (await grain.Response(request.By, cancellation)).Value is not { } response)
+        if (findings.IsEmpty || (await grain.GetResponse(request.By, cancellation)).Value is not { } response)
         {
             return null;
         }
@@ -306,7 +306,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                     IsUnsent = profile.Kind != JointTextKind.OpEd,
                     Previewed = request.ReadLineOrNull("sett"),
                 };
-                return (await grain.Submit(request.CreateCommand(), submission, cancellation)).Refusal;
+                return (await grain.SubmitResponse(request.CreateCommand(), submission, cancellation)).Refusal;
             },
             cancellation
         );
@@ -363,10 +363,10 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             return draft;
         }
 
-        var submitted = await grains.Consultation(id).SubmittedFile(request.By, cancellation);
+        var submitted = await grains.Consultation(id).GetSubmittedFile(request.By, cancellation);
         var file = submitted.Succeeded
             ? submitted
-            : await grains.Consultation(id).Export(request.By, ResponseFormat.Docx, cancellation);
+            : await grains.Consultation(id).GetResponseFile(request.By, ResponseFormat.Docx, cancellation);
         return file.Succeeded
             ? DeskResponse.WordDocument(file.Value.Content) with
             {
@@ -378,7 +378,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     /// <summary>Returns the response as a page that prints as a letter.</summary>
     private async Task<DeskResponse> ShowLetter(DeskRequest request, CancellationToken cancellation) =>
         request.RouteId<ConsultationId>() is { } id
-        && (await grains.Consultation(id).Export(request.By, ResponseFormat.Html, cancellation)).Value is { } file
+        && (await grains.Consultation(id).GetResponseFile(request.By, ResponseFormat.Html, cancellation)).Value is { } file
             ? DeskResponse.PrintablePage([file.Content], request.Context.Links.Response(id), request.Context.Words)
             : DeskResponse.Redirect(request.Context.Links.Responses);
 
@@ -396,7 +396,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation)
     {
         var storedSubmission = request.RouteId<ConsultationId>() is { } id
-            ? (await grains.Consultation(id).Submission(request.By, cancellation)).Value
+            ? (await grains.Consultation(id).GetSubmission(request.By, cancellation)).Value
             : null;
         return TextsToPublish.FromFormTexts(
             [.. storedSubmission?.Outcome.Select(point => $"{point.Asked}\n{point.Note}") ?? []],

@@ -1,4 +1,4 @@
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
@@ -47,13 +47,13 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
         await renderer.RenderDeskPage<SignInAddressPage>(
             request.Context,
-            await grains.SignInAddresses.Own(request.By, cancellation)
+            await grains.SignInAddresses.GetOwnAddress(request.By, cancellation)
         );
 
     private async Task<DeskResponse> ProposeAddress(DeskRequest request, CancellationToken cancellation)
     {
         NewSignInAddress address = new(request.ReadEmail(AddressField) ?? "", request.Context.Words.Language);
-        var proposed = await grains.SignInAddresses.Propose(request.By, address, cancellation);
+        var proposed = await grains.SignInAddresses.ProposeAddress(request.By, address, cancellation);
         return proposed.Succeeded
             ? DeskResponse.Redirect(request.Context.Links.SignInAddress)
             : await Show(request.WithError(proposed.Refusal), cancellation);
@@ -62,14 +62,14 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
     private async Task<DeskResponse> ShowConfirmation(DeskRequest request, CancellationToken cancellation)
     {
         var code = request.Query["kode"].FirstOrDefault() ?? "";
-        var pending = await grains.SignInAddresses.Pending(request.By, code, cancellation);
+        var pending = await grains.SignInAddresses.PreviewConfirmation(request.By, code, cancellation);
         return await RenderConfirmation(request, code, pending, cancellation);
     }
 
     private async Task<DeskResponse> ConfirmAddress(DeskRequest request, CancellationToken cancellation)
     {
         var code = request.ReadLine("kode");
-        var confirmed = await grains.SignInAddresses.Confirm(request.CreateCommand(), code, cancellation);
+        var confirmed = await grains.SignInAddresses.ConfirmAddress(request.CreateCommand(), code, cancellation);
         if (!confirmed.Succeeded)
         {
             return await RenderConfirmation(request, code, confirmed, cancellation);
@@ -77,10 +77,10 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
 
         if (request.HasField(NotifyField))
         {
-            var earlier = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
+            var earlier = await grains.NotificationSettings.GetMailPreferences(request.By, request.Organisation, cancellation);
             var pace = earlier.Address is null ? MailPace.AtOnce : earlier.Pace;
             MailChoice choice = new(pace, confirmed.Value, request.Context.Words.Language);
-            await grains.Attention.ChooseMail(request.By, request.Organisation, choice, cancellation);
+            await grains.NotificationSettings.SetMailPreferences(request.By, request.Organisation, choice, cancellation);
         }
 
         return DeskResponse.Redirect(request.Context.HomePath, SignInMessages.SignInAddressSet);
@@ -102,7 +102,7 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
             return await Show(request.WithError(revoked.Refusal), cancellation);
         }
 
-        var sessions = await grains.KeyQueries.Sessions(request.By, cancellation);
+        var sessions = await grains.KeyQueries.ListSessions(request.By, cancellation);
         var isStillSignedIn = sessions.Any(it => it.Id == request.By.Key);
         return DeskResponse.Redirect(isStillSignedIn ? account : DeskLinks.SignIn, SignInMessages.SignInAddressRemoved);
     }
@@ -114,8 +114,8 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
         CancellationToken cancellation
     )
     {
-        var ownAddress = await grains.SignInAddresses.Own(request.By, cancellation);
-        var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
+        var ownAddress = await grains.SignInAddresses.GetOwnAddress(request.By, cancellation);
+        var mail = await grains.NotificationSettings.GetMailPreferences(request.By, request.Organisation, cancellation);
         ConfirmAddressModel model = new(code, address, ownAddress.Current?.Address, mail.Address);
         var at = address.Succeeded ? request.Context : request.Context.WithError(address.Refusal);
         return await renderer.RenderDeskPage<ConfirmAddressPage>(at, model);

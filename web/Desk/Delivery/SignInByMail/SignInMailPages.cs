@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
 using NetworkBackend.Web.Layout;
@@ -26,7 +26,7 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
 
     private async Task<DeskResponse> SendLinkToTypedAddress(DeskRequest request, CancellationToken cancellation)
     {
-        if (!await grains.SignInMail.IsOffered(cancellation))
+        if (!await grains.SignInMail.IsEnabled(cancellation))
         {
             return DeskResponse.Redirect(DeskLinks.SignIn);
         }
@@ -55,7 +55,7 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
     private async Task<DeskResponse> SendLinkToOwnAddress(DeskRequest request, CancellationToken cancellation)
     {
         var wanted = SignInPages.ReadReturnPath(request);
-        var sent = await grains.SignInMail.Send(request.By, new SignInMailRequest(Address: null, wanted), cancellation);
+        var sent = await grains.SignInMail.SendSignInLinks(request.By, new SignInMailRequest(Address: null, wanted), cancellation);
         var at = sent.Succeeded ? request.Context : request.Context.WithError(sent.Refusal);
         var lead = sent.Succeeded ? at.Words.LinkIsOnItsWayNotice(sent.Value) : null;
         return await renderer.RenderDeskPage<LinkRequestedPage>(at, new LinkRequestedModel(lead, wanted));
@@ -66,7 +66,7 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
     {
         try
         {
-            await grains.SignInMail.Send(Caller.Public, request, CancellationToken.None);
+            await grains.SignInMail.SendSignInLinks(Caller.Public, request, CancellationToken.None);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

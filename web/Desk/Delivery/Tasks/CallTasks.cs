@@ -1,4 +1,4 @@
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Web.Desk.Tasks;
 
@@ -8,15 +8,15 @@ internal static class CallTasks
     /// <summary>The first of an activity stands for the others. An offer comes first, as it does in that list.</summary>
     private static readonly ImmutableArray<string> types =
     [
-        WaitingTypes.Call,
-        WaitingTypes.Unheard,
-        WaitingTypes.Untold,
+        TaskTypes.Call,
+        TaskTypes.Unheard,
+        TaskTypes.Untold,
     ];
 
-    public static bool IsCall(WaitingTask task) => types.Contains(task.Type);
+    public static bool IsCall(StaffTask task) => types.Contains(task.Type);
 
     /// <summary>The tasks that get no card of their own, by the name of the task that stands for them.</summary>
-    public static ILookup<string, WaitingTask> FindMerged(IEnumerable<WaitingTask> tasks)
+    public static ILookup<string, StaffTask> FindMerged(IEnumerable<StaffTask> tasks)
     {
         var merged =
             from task in tasks

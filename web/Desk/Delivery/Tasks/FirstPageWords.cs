@@ -1,4 +1,4 @@
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Tasks;
@@ -16,9 +16,9 @@ internal static class FirstPageWords
         public string OpenTask => words["Åpne", "Opne", "Open"];
 
         /// <summary>What a task is about. It stands in place of the sender, if there is none.</summary>
-        public string? SubjectKindOf(WaitingTask task) => task switch
+        public string? SubjectKindOf(StaffTask task) => task switch
         {
-            { Type: WaitingTypes.Call } => words["Venteliste", "Venteliste", "Waiting list"],
+            { Type: TaskTypes.Call } => words["Venteliste", "Venteliste", "Waiting list"],
             { Consultation: not null } => words["Felles tekst", "Felles tekst", "Joint text"],
             { Activity: not null } => words["Aktivitet", "Aktivitet", "Activity"],
             { Update: not null } => words["Sak", "Sak", "Update"],
@@ -26,14 +26,14 @@ internal static class FirstPageWords
         };
 
         /// <summary>The button that leads to the page of a task.</summary>
-        public string TaskButtonLabel(WaitingTask task) => task.Type switch
+        public string TaskButtonLabel(StaffTask task) => task.Type switch
         {
-            WaitingTypes.Call or WaitingTypes.Unheard or WaitingTypes.Untold => words["Åpne listen", "Opne lista", "Open list"],
-            WaitingTypes.Discussion or WaitingTypes.Findings or WaitingTypes.ReportFindings => words["Se gjennom", "Sjå gjennom", "Review"],
-            WaitingTypes.OriginalChanged or WaitingTypes.SimilarUpdates => words["Se gjennom", "Sjå gjennom", "Review"],
-            WaitingTypes.Signature or WaitingTypes.Application => words["Svar", "Svar", "Respond"],
-            WaitingTypes.Reading or WaitingTypes.Joined => words["Les", "Les", "Read"],
-            WaitingTypes.Draft or WaitingTypes.Section => words["Fortsett", "Hald fram", "Continue"],
+            TaskTypes.Call or TaskTypes.Unheard or TaskTypes.Untold => words["Åpne listen", "Opne lista", "Open list"],
+            TaskTypes.Discussion or TaskTypes.Findings or TaskTypes.ReportFindings => words["Se gjennom", "Sjå gjennom", "Review"],
+            TaskTypes.OriginalChanged or TaskTypes.SimilarUpdates => words["Se gjennom", "Sjå gjennom", "Review"],
+            TaskTypes.Signature or TaskTypes.Application => words["Svar", "Svar", "Respond"],
+            TaskTypes.Reading or TaskTypes.Joined => words["Les", "Les", "Read"],
+            TaskTypes.Draft or TaskTypes.Section => words["Fortsett", "Hald fram", "Continue"],
             _ => words.OpenTask,
         };
 

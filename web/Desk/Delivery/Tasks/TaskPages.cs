@@ -1,18 +1,18 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Attention;
 using NetworkBackend.Networks;
+using NetworkBackend.Notifications;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Updates;
-using NetworkBackend.Waiting;
 using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Agendas;
 using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
@@ -23,7 +23,7 @@ namespace NetworkBackend.Web.Desk.Tasks;
 /// <summary>The model of the task list.</summary>
 /// <param name="Tasks">The tasks, in the <see cref="TaskOrder"/>.</param>
 /// <param name="UnseenTaskNames">The names of tasks that are new to the caller.</param>
-public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableArray<string> UnseenTaskNames)
+public sealed record TaskListModel(ImmutableArray<StaffTask> Tasks, ImmutableArray<string> UnseenTaskNames)
 {
     /// <summary>Today's hours and programme; null if the tasks were refused.</summary>
     public TodayModel? Today { get; init; }
@@ -68,7 +68,7 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
     public ImmutableArray<Mention> MentionsToAnswer { get; init; } = [];
 
     /// <inheritdoc cref="CallTasks.FindMerged"/>
-    public ILookup<string, WaitingTask> MergedCalls { get; init; } = CallTasks.FindMerged([]);
+    public ILookup<string, StaffTask> MergedCalls { get; init; } = CallTasks.FindMerged([]);
 
     /// <summary>The number of tasks for which the page has no room.</summary>
     public int TaskCountBeyondPage { get; init; }
@@ -120,7 +120,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
     public async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        var tasks = await grains.WaitingQueries.List(
+        var tasks = await grains.StaffTaskQueries.List(
             request.By,
             request.Organisation,
             null,
@@ -138,22 +138,22 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var today = TodayModel.Load(request, cancellation);
 
         // The correction that comes with an erasure opens the same page, and would play it down.
-        var erasedFrom = tasks.Value.Where(it => it.Type == WaitingTypes.Erasure).Select(it => it.Update).ToHashSet();
+        var erasedFrom = tasks.Value.Where(it => it.Type == TaskTypes.Erasure).Select(it => it.Update).ToHashSet();
         tasks = tasks.Select(all =>
-            all.RemoveAll(it => it.Type == WaitingTypes.Corrected && erasedFrom.Contains(it.Update))
+            all.RemoveAll(it => it.Type == TaskTypes.Corrected && erasedFrom.Contains(it.Update))
         );
 
         // Invitations have no deadline, so the query has them last.
-        ImmutableArray<WaitingTask> shownTasks = [.. TaskOrder.Sort(tasks.Value).Take(MaxTasks)];
+        ImmutableArray<StaffTask> shownTasks = [.. TaskOrder.Sort(tasks.Value).Take(MaxTasks)];
         var mergedCalls = CallTasks.FindMerged(shownTasks);
         var networks = await LoadJoinedNetworks(request, cancellation);
-        var unseen = await grains.Attention.See(
+        var unseen = await grains.NotificationSettings.MarkTasksAsSeen(
             request.By,
             request.Organisation,
             [.. shownTasks.Select(task => task.Name)],
             cancellation
         );
-        var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
+        var mail = await grains.NotificationSettings.GetMailPreferences(request.By, request.Organisation, cancellation);
         return await renderer.RenderDeskPage<TasksPage>(
             request.Context,
             new TaskListModel(shownTasks.RemoveRange(mergedCalls.SelectMany(it => it)), unseen)
@@ -172,7 +172,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
                     : await LoadUpdatesForMembers(request, networks, cancellation),
                 MayPostNews =
                     request.Context.IsCentre
-                    || await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation) is not [],
+                    || await grains.NetworkQueries.ListOpenForNews(request.Organisation, cancellation) is not [],
                 SuccessMessageKey = request.Query[DeskResponse.DoneParameter],
                 LinkToAcceptedItem = await LinkToAccepted(request, cancellation),
                 SetupTasks = request.Context is { MayManageStaff: true, IsCentre: true }
@@ -180,7 +180,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
                     : [],
                 ChangedActivities = await LoadChangedActivities(request, shownTasks, cancellation),
                 MentionsToAnswer = shownTasks.Any(task => task.Mention is not null)
-                    ? await grains.Mentions.List(
+                    ? await grains.PartnerConsent.List(
                         request.By,
                         request.Organisation,
                         MentionState.Unanswered,
@@ -215,7 +215,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         CancellationToken cancellation
     )
     {
-        var memberships = await grains.NetworkQueries.MembershipsOf(request.Organisation, cancellation);
+        var memberships = await grains.NetworkQueries.ListMembershipsOfOrganisation(request.Organisation, cancellation);
         var joined = memberships.Where(it => it.State == MembershipState.Active).Select(it => it.Network);
         return [.. request.Context.Site.Networks.Where(it => !it.IsClosed).IntersectBy(joined, it => it.Id)];
     }
@@ -238,7 +238,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
     private async Task<ImmutableArray<(string, string)>> LoadSetupTasks(DeskContext at, CancellationToken cancellation)
     {
-        var contact = (await grains.CentreQueries.Shown(at.Organisation!.Value, cancellation))?.Profile.Contact;
+        var contact = (await grains.CentreQueries.GetForDisplay(at.Organisation!.Value, cancellation))?.Profile.Contact;
         var hours = (await grains.Hours(at.Organisation.Value).Get(cancellation)).Value?.Hours;
 
         // A centre that nobody can walk into may keep its address to itself.
@@ -266,13 +266,13 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
     private async Task<ImmutableDictionary<ActivityId, ActivityView>> LoadChangedActivities(
         DeskRequest request,
-        ImmutableArray<WaitingTask> tasks,
+        ImmutableArray<StaffTask> tasks,
         CancellationToken cancellation
     )
     {
         var reshaped = await Task.WhenAll(
             tasks
-                .Where(task => task.Type == WaitingTypes.Reshaped)
+                .Where(task => task.Type == TaskTypes.Reshaped)
                 .Select(task => grains.Activity(task.Activity!.Value).Get(request.By, cancellation))
         );
         return reshaped.Select(one => one.Value).OfType<ActivityView>().ToImmutableDictionary(one => one.Id);
@@ -280,7 +280,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
     private async Task<ImmutableDictionary<OfferingId, OfferingFacts>> LoadOfferingsToConfirm(
         DeskRequest request,
-        ImmutableArray<WaitingTask> tasks,
+        ImmutableArray<StaffTask> tasks,
         CancellationToken cancellation
     )
     {
@@ -294,13 +294,13 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
     private async Task<ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>>> LoadConsentAnswers(
         DeskRequest request,
-        ImmutableArray<WaitingTask> tasks,
+        ImmutableArray<StaffTask> tasks,
         CancellationToken cancellation
     )
     {
         var answered = await Task.WhenAll(
             tasks
-                .Where(task => task.Type == WaitingTypes.Answered)
+                .Where(task => task.Type == TaskTypes.Answered)
                 .Take(MaxAnsweredUpdates)
                 .Select(task => grains.Update(task.Update!.Value).Get(request.By, cancellation))
         );
@@ -383,7 +383,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         CancellationToken cancellation
     )
     {
-        var doubtful = await grains.AgendaQueries.InDoubt([activity], cancellation);
+        var doubtful = await grains.AgendaQueries.ListUncertainOccurrences([activity], cancellation);
         return doubtful.Any(it => it.Cause == OccurrenceCause.HostDeclined && it.Place.House == at.Organisation)
             ? DeskResponse.Redirect(at.Links.Mentions, ActivityMessages.DeclinedAsHost)
             : DeskResponse.Redirect(at.HomePath, ActivityMessages.Declined);

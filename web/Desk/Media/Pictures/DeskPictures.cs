@@ -78,7 +78,7 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
             return null;
         }
 
-        var picture = (await grains.Picture(id).See(request.By, cancellation)).Value;
+        var picture = (await grains.Picture(id).GetForCaller(request.By, cancellation)).Value;
         if (picture is null || picture.Owner != request.Organisation)
         {
             return null;
@@ -91,8 +91,8 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
     private async Task<DeskResponse> ServePicture(DeskRequest request, CancellationToken cancellation) =>
         request.RouteId<PictureId>() is { } id
         && request.RouteNumber("bredde") is { } width
-        && (await grains.Picture(id).See(request.By, cancellation)).Succeeded
-        && await grains.PictureQueries.File(id, width, cancellation) is { } file
+        && (await grains.Picture(id).GetForCaller(request.By, cancellation)).Succeeded
+        && await grains.PictureQueries.GetFile(id, width, cancellation) is { } file
             ? new() { FileContent = file.Content, MediaType = "image/jpeg" }
             : new()
             {

@@ -63,7 +63,7 @@ public sealed class GalleryForm
         var before = Typed(PictureOrder.Before) ?? storedIds;
         var order = PictureOrder.MergeConcurrentChanges(before, Typed(PictureOrder.Name) ?? before, storedIds);
         ImmutableArray<PictureId> allPictures = [.. order.Union(storedIds).Union(Typed(PictureUploads.Id) ?? [])];
-        var existing = await request.Context.Grains.PictureQueries.Find(allPictures, cancellation);
+        var existing = await request.Context.Grains.PictureQueries.ListByIds(allPictures, cancellation);
         var lead = existing.FirstOrDefault(it => it.Id == before.FirstOrDefault() && storedIds.Contains(it.Id));
 
         var words = request.Context.Words;

@@ -23,7 +23,7 @@ internal sealed class DeskFiles(IGrainFactory grains) : IDeskSection
         int? number = hasVersion ? wanted : null;
         return
             request.RouteId<FileId>() is { } id
-            && await grains.FileQueries.Serve(request.By, id, number, cancellation) is { } file
+            && await grains.FileQueries.GetServedFile(request.By, id, number, cancellation) is { } file
             ? new() { StreamedFile = file }
             : new()
             {

@@ -95,7 +95,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
             .. ids.Except(currentFiles.Select(file => file.Id)).Where(id => !before.Contains(id.Value)),
         ];
         var files = currentFiles.AddRange(
-            added.IsEmpty ? [] : await at.Grains.FileQueries.OfOwner(at.Organisation!.Value, added, cancellation)
+            added.IsEmpty ? [] : await at.Grains.FileQueries.ListByOwner(at.Organisation!.Value, added, cancellation)
         );
         var chosenFiles = ids.Concat(currentFiles.Select(file => file.Id).Where(id => !before.Contains(id.Value)))
             .Distinct()
@@ -142,7 +142,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     {
         var allProperties = files.IsEmpty
             ? []
-            : await grains.FileQueries.Properties([.. files.Select(it => it.Id)], cancellation);
+            : await grains.FileQueries.ListProperties([.. files.Select(it => it.Id)], cancellation);
         List<FileNeedingReview> notable = [];
         foreach (var properties in allProperties)
         {
@@ -216,7 +216,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
             && FileId.TryFrom(field[NewVersion.Length..], out var old)
                 ? old
                 : null;
-        var stored = await grains.FileQueries.StoreOnce(by, file.ToDraft(organisation, replaces), cancellation);
+        var stored = await grains.FileQueries.CompleteUpload(by, file.ToDraft(organisation, replaces), cancellation);
         if (!stored.Succeeded)
         {
             return new(Wrong, $"{stored.Refusal.Code} {name}");
@@ -233,5 +233,5 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     ) =>
         files.IsEmpty
             ? []
-            : [.. files.Zip(await grains.FileQueries.Texts([.. files.Select(it => it.Id)], cancellation))];
+            : [.. files.Zip(await grains.FileQueries.ListTexts([.. files.Select(it => it.Id)], cancellation))];
 }

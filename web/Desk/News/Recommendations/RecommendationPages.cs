@@ -3,7 +3,7 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
@@ -56,7 +56,7 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
             new RecommendationsModel(
                 report,
                 items,
-                await grains.UpdateQueries.Unattended(
+                await grains.UpdateQueries.ListCentresWithoutStaff(
                     [.. items.Select(item => item.Service).OfType<OrganisationId>().Distinct()],
                     cancellation
                 )
@@ -73,10 +73,10 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
     {
         var number = request.ReadNumber("nummer");
         var outcome = request.HasField("fjern")
-            ? await grains.Recommendations(id).Remove(request.CreateCommand(), number ?? 0, cancellation)
+            ? await grains.Recommendations(id).RemoveRecommendation(request.CreateCommand(), number ?? 0, cancellation)
             : await grains
                 .Recommendations(id)
-                .Put(request.CreateCommand(), ReadRecommendation(request, number), cancellation);
+                .SaveRecommendation(request.CreateCommand(), ReadRecommendation(request, number), cancellation);
         var message = request.HasField("fjern") ? RecommendationMessages.Removed : RecommendationMessages.Saved;
         return await RedirectOrShowRefusal(request, id, outcome, message, cancellation);
     }
@@ -104,13 +104,13 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         var command = request.CreateCommand();
         if (isAnswer)
         {
-            var answered = await grain.Answer(command, number, answer, request.ErasesEarlierVersions, cancellation);
+            var answered = await grain.RecordAnswer(command, number, answer, request.ErasesEarlierVersions, cancellation);
             return await RedirectOrShowRefusal(request, id, answered, RecommendationMessages.AnswerSaved, cancellation);
         }
 
         var observation = request.ReadText(FieldName("sett", number), CommandTextLimits.Observation);
         var nextDay = HoursForm.ParseDate(request.ReadLine(FieldName("neste", number)));
-        var outcome = await grain.See(
+        var outcome = await grain.RecordFollowUp(
             command,
             number,
             observation,

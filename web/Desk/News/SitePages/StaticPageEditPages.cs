@@ -65,9 +65,9 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         await renderer.RenderDeskPage<SitePagesPage>(
             request.Context,
             new SitePageLists(
-                await grains.PageQueries.OfCentre(request.Organisation, MaxPages, cancellation),
-                await grains.PageQueries.OfCentre(null, MaxPages, cancellation),
-                await grains.PageQueries.MayEditAll(request.By, cancellation)
+                await grains.PageQueries.ListByCentre(request.Organisation, MaxPages, cancellation),
+                await grains.PageQueries.ListByCentre(null, MaxPages, cancellation),
+                await grains.PageQueries.CanEditAll(request.By, cancellation)
             )
         );
 
@@ -95,7 +95,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
             KnownPublicTexts = others.Select(TextsToPublish.JoinTitleAndBody),
             Files = page?.Files ?? [],
         };
-        var mayEditAll = await grains.PageQueries.MayEditAll(request.By, cancellation);
+        var mayEditAll = await grains.PageQueries.CanEditAll(request.By, cancellation);
         if (isNew && mayEditAll && request.Context.IsCentre)
         {
             (string, string)[] owners =

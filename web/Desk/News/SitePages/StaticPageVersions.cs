@@ -18,7 +18,7 @@ internal sealed class StaticPageVersions(IGrainFactory grains) : IVersionedTextK
         if (
             !PageId.TryFrom(request.RouteValues["id"], out var id)
             || grains.Page(id) is not { } page
-            || !(await page.Versions(request.By, long.MaxValue, 1, cancellation)).Succeeded
+            || !(await page.ListVersions(request.By, long.MaxValue, 1, cancellation)).Succeeded
             || (await page.Get(cancellation)).Value is not { Texts.IsEmpty: false } view
         )
         {
@@ -31,12 +31,12 @@ internal sealed class StaticPageVersions(IGrainFactory grains) : IVersionedTextK
         {
             IsPublic = true,
             ListVersionsBefore = async (before, limit) =>
-                (await page.Versions(request.By, before, limit, cancellation))
+                (await page.ListVersions(request.By, before, limit, cancellation))
                     .OrEmpty()
                     .Select(one => new VersionInList(one.Number, one.By, one.Texts.IsEmpty)),
             ReadVersion = async number =>
             {
-                var versions = await page.Versions(request.By, number + 1, 1, cancellation);
+                var versions = await page.ListVersions(request.By, number + 1, 1, cancellation);
                 if (versions.FirstOrNull()?.Texts is not { IsEmpty: false } texts)
                 {
                     return null;

@@ -107,7 +107,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         var shown = await Task.WhenAll(
             sources.Value.Select(async source => new SourceWithStatus(
                 source,
-                (await grains.Source(source.Id).Health(request.By, cancellation)).Value,
+                (await grains.Source(source.Id).GetHealth(request.By, cancellation)).Value,
                 [.. updates.Where(it => it.Update.Imported?.Source == source.Id).Take(UpdatesEach)],
                 source.ReviewNumber is null
                     ? []
@@ -152,7 +152,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         Task<Outcome<SourceView>> ChangeAddress(string feed)
         {
             var change = unchanged with { Address = feed, IsStopped = isStopped };
-            return grains.Source(id).Change(request.CreateCommand(), change, cancellation);
+            return grains.Source(id).Edit(request.CreateCommand(), change, cancellation);
         }
     }
 
@@ -166,7 +166,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
     )
     {
         FeedSearch search = new(request.Organisation, request.ReadUrl(field) ?? "");
-        var found = await grains.SourceQueries.FindFeed(request.By, search, cancellation);
+        var found = await grains.SourceQueries.GetDiscoveredFeed(request.By, search, cancellation);
         if (!found.Succeeded)
         {
             return await List(request.WithError(found.Refusal), cancellation);
@@ -224,7 +224,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         return await RedirectOrShowRefusal(request, refusal, message, cancellation);
 
         async Task<Refusal?> Apply(SourceChange change) =>
-            (await source.Change(request.CreateCommand(), change, cancellation)).Refusal;
+            (await source.Edit(request.CreateCommand(), change, cancellation)).Refusal;
 
         async Task<Refusal?> Review(bool withdraws)
         {

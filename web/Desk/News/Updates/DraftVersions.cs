@@ -39,7 +39,7 @@ internal sealed class DraftVersions(IGrainFactory grains) : IVersionedTextKind
                 ListVersionsBefore = async (before, limit) =>
                 {
                     var after = Math.Max(0, update.Revision - limit);
-                    var revisions = await grain.Revisions(request.By, after, limit, cancellation);
+                    var revisions = await grain.ListRevisions(request.By, after, limit, cancellation);
                     return revisions
                         .OrEmpty()
                         .Reverse()
@@ -51,7 +51,7 @@ internal sealed class DraftVersions(IGrainFactory grains) : IVersionedTextKind
                         ));
                 },
                 ReadVersion = async number =>
-                    Earlier((await grain.Revision(request.By, (int)number, cancellation)).Value?.Content.Texts ?? []),
+                    Earlier((await grain.GetRevision(request.By, (int)number, cancellation)).Value?.Content.Texts ?? []),
             };
         }
 
@@ -76,7 +76,7 @@ internal sealed class DraftVersions(IGrainFactory grains) : IVersionedTextKind
         };
 
         Task<Outcome<ImmutableArray<TextVersion>>> Drafts(long before, int limit) =>
-            grains.VersionQueries.OfDraft(request.By, id, before, limit, cancellation);
+            grains.VersionQueries.ListUpdateVersions(request.By, id, before, limit, cancellation);
 
         EarlierText? Earlier(ImmutableArray<UpdateText> texts)
         {

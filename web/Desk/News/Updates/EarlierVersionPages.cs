@@ -73,7 +73,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
     {
         var versions = await grains
             .Update(update.Id)
-            .Revisions(request.By, Math.Max(0, update.Revision - 1 - MaxVersions), MaxVersions, cancellation);
+            .ListRevisions(request.By, Math.Max(0, update.Revision - 1 - MaxVersions), MaxVersions, cancellation);
         var colleagues = await new AuthorNameLookup(grains).LoadColleagueNames(request, cancellation);
         var earlier = versions
             .OrEmpty()
@@ -165,7 +165,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             await FindOwnPublishedUpdate(request, cancellation) is not { } update
             || request.RouteNumber("versjon") is not { } number
             || number >= update.Revision
-            || (await grains.Update(update.Id).Revision(request.By, number, cancellation)).Value is not { } version
+            || (await grains.Update(update.Id).GetRevision(request.By, number, cancellation)).Value is not { } version
         )
         {
             return null;
@@ -228,7 +228,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         }
 
         var current = (await grains.Update(id).Get(request.By, cancellation)).Value;
-        var earlier = (await grains.Update(id).Revision(request.By, number, cancellation)).Value;
+        var earlier = (await grains.Update(id).GetRevision(request.By, number, cancellation)).Value;
         var texts = TextsToPublish.FromFormTexts([.. TextsOf(current?.Content)], TextsOf(earlier?.Content));
         return texts with { AsksAboutPersonNames = current?.Source is not null };
     }

@@ -51,7 +51,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         switch (request.ReadText("svar"))
         {
             case ConsentButtons.TakeBackQuestion:
-                var taken = await update.TakeBackInvitation(request.CreateCommand(), about, cancellation);
+                var taken = await update.RevokeInvitation(request.CreateCommand(), about, cancellation);
                 return taken.Succeeded ? DeskResponse.Redirect($"{links}?{TakenBack}=ja") : TooLateResponse(links);
             case ConsentButtons.AskAgain:
                 var asked = await update.ReinviteCoPublisher(request.CreateCommand(), about, cancellation);

@@ -89,12 +89,12 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
         var list = await LoadList(request, cancellation);
         var listed = list.Groups.SelectMany(group => group.Updates);
         ImmutableArray<PictureId> pictures = [.. listed.Select(it => it.Picture).OfType<PictureId>()];
-        var audiences = pictures.IsEmpty ? [] : await grains.PictureQueries.Audiences(pictures, cancellation);
+        var audiences = pictures.IsEmpty ? [] : await grains.PictureQueries.ListAudiences(pictures, cancellation);
         var model = list with
         {
             PublicPictures = [.. pictures.Where((_, index) => audiences[index] == PictureAudience.Everybody)],
             SubjectsOfUnsavedTexts = await UnsavedTextSubjects.Load(request, grains, cancellation),
-            Thumbnails = await grains.PictureQueries.Find(pictures, cancellation),
+            Thumbnails = await grains.PictureQueries.ListByIds(pictures, cancellation),
         };
         return await renderer.RenderDeskPage<OwnUpdatesPage>(request.Context, model);
     }

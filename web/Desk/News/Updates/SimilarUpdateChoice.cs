@@ -41,7 +41,7 @@ internal static class SimilarUpdateChoice
             return erased;
         }
 
-        return await update.ReviewSimilar(request.CreateCommand(":similar"), review, cancellation);
+        return await update.ReviewSimilarUpdates(request.CreateCommand(":similar"), review, cancellation);
     }
 
     private static ImmutableArray<UpdateId> IdsIn(IEnumerable<string?> values) =>

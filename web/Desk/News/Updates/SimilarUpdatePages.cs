@@ -41,7 +41,7 @@ internal sealed class SimilarUpdatePages(IGrainFactory grains, PageRenderer rend
     private async Task<DeskResponse> Review(DeskRequest request, UpdateId id, CancellationToken cancellation)
     {
         var review = SimilarUpdateChoice.Read(request);
-        var outcome = await grains.Update(id).ReviewSimilar(request.CreateCommand(), review, cancellation);
+        var outcome = await grains.Update(id).ReviewSimilarUpdates(request.CreateCommand(), review, cancellation);
         if (!outcome.Succeeded)
         {
             return await Show(request.WithError(outcome.Refusal), id, cancellation);

@@ -19,7 +19,7 @@ internal sealed class UpdateAddresses(IGrainFactory grains)
         ExtractUpdateId(typed)
         ?? (
             ParseUrl(typed) is { } address
-            && await grains.PageQueries.MovedTo(LegacyPathOf(address), address.IdnHost, false, cancellation)
+            && await grains.PageQueries.GetRedirectTarget(LegacyPathOf(address), address.IdnHost, false, cancellation)
                 is { } there
                 ? ExtractUpdateId(there)
                 : null

@@ -84,7 +84,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     {
         if (
             request.Context.IsMember
-            && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty
+            && (await grains.NetworkQueries.ListOpenForNews(request.Organisation, cancellation)).IsEmpty
         )
         {
             return await renderer.RenderDeskPage<NoOpenNetworkPage>(request.Context);
@@ -243,7 +243,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         }
 
         var savedUpdate = (await grains.Update(id).Get(request.By, cancellation)).Value;
-        var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
+        var open = await grains.NetworkQueries.ListOpenForNews(request.Organisation, cancellation);
         var networks = await NetworkChoice.LoadFromAllowedNetworks(
             request,
             open,
@@ -255,7 +255,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             .Build(await UnsavedForms.WithUnsavedText(request, $"{request.Path}#{id}"), savedUpdate, networks)
             .AddFields(gallery.Fields);
         ImmutableArray<OrganisationId> namedIds = [.. savedUpdate?.Centres.Select(it => it.Id) ?? []];
-        return new(id, savedUpdate, form, await grains.UpdateQueries.Unattended(namedIds, cancellation))
+        return new(id, savedUpdate, form, await grains.UpdateQueries.ListCentresWithoutStaff(namedIds, cancellation))
         {
             Networks = networks,
             Gallery = gallery,
@@ -487,7 +487,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     {
         await MarkAnswersAsRead(request, update, cancellation);
         var grain = grains.Update(update.Id);
-        var changes = await grain.FindChangesSinceAnswer(request.By, request.Organisation, cancellation);
+        var changes = await grain.GetChangesSinceAnswer(request.By, request.Organisation, cancellation);
         var overtaken = request.Query.ContainsKey(InvitationPages.Overtaken)
             ? request.Context.Words.HasNewContent
             : null;

@@ -1,5 +1,5 @@
-using NetworkBackend.Attention;
 using NetworkBackend.Keys;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
@@ -44,9 +44,9 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
         var details = await OwnDetails.Read(request, cancellation);
-        var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
-        var sessions = await grains.KeyQueries.Sessions(request.By, cancellation);
-        var signIn = await grains.SignInAddresses.Own(request.By, cancellation);
+        var mail = await grains.NotificationSettings.GetMailPreferences(request.By, request.Organisation, cancellation);
+        var sessions = await grains.KeyQueries.ListSessions(request.By, cancellation);
+        var signIn = await grains.SignInAddresses.GetOwnAddress(request.By, cancellation);
         AccountModel model = new(
             details?.Name,
             sessions,
@@ -66,7 +66,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
             request.ReadEmail("epost"),
             request.Context.Words.Language
         );
-        var chosen = await grains.Attention.ChooseMail(request.By, request.Organisation, choice, cancellation);
+        var chosen = await grains.NotificationSettings.SetMailPreferences(request.By, request.Organisation, choice, cancellation);
         return chosen.Succeeded
             ? DeskResponse.Redirect(request.Context.Links.Account, AccountMessages.NotificationsSaved)
             : await Show(request.WithError(chosen.Refusal), cancellation);

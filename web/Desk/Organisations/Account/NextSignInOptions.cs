@@ -1,5 +1,5 @@
-using NetworkBackend.Attention;
 using NetworkBackend.Keys;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
@@ -27,8 +27,8 @@ public sealed record NextSignInOptions(
         CancellationToken cancellation
     )
     {
-        var address = await grains.SignInAddresses.Own(request.By, cancellation);
-        var keys = await grains.KeyQueries.Sessions(request.By, cancellation);
+        var address = await grains.SignInAddresses.GetOwnAddress(request.By, cancellation);
+        var keys = await grains.KeyQueries.ListSessions(request.By, cancellation);
         var passkeys = keys.RemoveAll(it => it.Request.Purpose != KeyPurpose.Passkey);
         var hasPasskeyHere = passkeys.Any(it => it.Request.Label == DeviceNames.FromUserAgent(request.UserAgent));
 
@@ -49,7 +49,7 @@ public sealed record NextSignInOptions(
             NeedsLinkFromOthers: lacksAddress && passkeys.IsEmpty && !request.By.IsOperator
         )
         {
-            CallerName = await grains.PersonQueries.OwnName(request.By, cancellation),
+            CallerName = await grains.PersonQueries.GetOwnName(request.By, cancellation),
         };
     }
 }

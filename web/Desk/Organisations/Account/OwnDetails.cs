@@ -24,7 +24,7 @@ internal static class OwnDetails
             return found.Value.Details;
         }
 
-        var staff = await grains.PersonQueries.Staff(
+        var staff = await grains.PersonQueries.ListStaff(
             request.By,
             request.Organisation,
             null,

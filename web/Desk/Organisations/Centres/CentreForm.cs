@@ -3,7 +3,7 @@ using NetworkBackend.Pictures;
 using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
@@ -72,7 +72,7 @@ internal sealed class CentreForm : Form
 
         if (request.HasField(ChangeQuestion.Answer))
         {
-            await request.Context.Grains.HouseWatch.MarkCorrection(
+            await request.Context.Grains.VenueChangeRelay.MarkAddressCorrection(
                 request.By,
                 planned,
                 ChangeQuestion.IsAnsweredAsCorrection(request),
@@ -87,16 +87,16 @@ internal sealed class CentreForm : Form
         // Staff who save at the address of the hours have seen them, so they count as checked even without a change.
         var savesHours = isChanged || model.ShowsHoursFirst;
         var grain = request.Context.Grains.Hours(model.Centre.Id);
-        var refusal = savesHours ? await grain.Validate(request.By, hours, cancellation) : null;
+        var refusal = savesHours ? await grain.PreviewSaveHours(request.By, hours, cancellation) : null;
         refusal ??= await SaveProfile(edit, model, cancellation);
 
         if (refusal is null && savesHours)
         {
             var command = request.CreateCommand(":hours", ExpectedVersion(edit, model.WeekForm));
-            refusal = (await grain.Put(command, hours, cancellation)).Refusal;
+            refusal = (await grain.SaveHours(command, hours, cancellation)).Refusal;
         }
 
-        var message = model.ShowsHoursFirst ? OpenDoorsMessages.HoursSaved : ProfileMessages.DetailsSaved;
+        var message = model.ShowsHoursFirst ? OpeningHoursMessages.HoursSaved : ProfileMessages.DetailsSaved;
         return refusal is null ? DeskResponse.Redirect(request.Path, message) : refusal;
     }
 
@@ -118,7 +118,7 @@ internal sealed class CentreForm : Form
         };
         var addresses = request.Context.Grains.SignInAddresses;
         if (
-            await addresses.CheckContact(request.By, model.Centre.Id, profile.Contact?.Email, cancellation) is
+            await addresses.PreviewContactRefusal(request.By, model.Centre.Id, profile.Contact?.Email, cancellation) is
             { } refusal
         )
         {

@@ -1,9 +1,9 @@
 using NetworkBackend.Centres;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Web.Centres;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Operation;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.Requests;

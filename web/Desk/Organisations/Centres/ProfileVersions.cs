@@ -51,7 +51,7 @@ internal sealed class ProfileVersions(IGrainFactory grains) : IVersionedTextKind
         };
 
         Task<Outcome<ImmutableArray<CentreVersion>>> Versions(long before, int limit) =>
-            grains.VersionQueries.OfCentre(request.By, request.Organisation, before, limit, cancellation);
+            grains.VersionQueries.ListCentreVersions(request.By, request.Organisation, before, limit, cancellation);
     }
 
     private async Task<Refusal?> RestoreProfile(
@@ -61,12 +61,12 @@ internal sealed class ProfileVersions(IGrainFactory grains) : IVersionedTextKind
         CancellationToken cancellation
     )
     {
-        var refusal = await grains.SignInAddresses.CheckContact(
+        var refusal = await grains.SignInAddresses.PreviewContactRefusal(
             command.By,
             centre,
             profile.Contact?.Email,
             cancellation
         );
-        return refusal ?? (await grains.Centre(centre).Put(command, profile, cancellation)).Refusal;
+        return refusal ?? (await grains.Centre(centre).SaveProfile(command, profile, cancellation)).Refusal;
     }
 }

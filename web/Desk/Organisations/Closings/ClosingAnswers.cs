@@ -3,7 +3,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
@@ -36,7 +36,7 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
             request.ReadLineOrNull("grunn"),
             ChoiceFields.ReadVersion(request)
         );
-        var outcome = await grains.Closings(request.Organisation).Close(request.CreateCommand(), closing, cancellation);
+        var outcome = await grains.Closings(request.Organisation).CloseDays(request.CreateCommand(), closing, cancellation);
         if (DescribeFailure(request, outcome) is { } failure)
         {
             var current = await question.WithProgramme(request, cancellation);
@@ -47,8 +47,8 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
         var message = question switch
         {
             { OnlyRow: not null } => ClosingMessages.RowCancelled,
-            { Query.Planned.IsClosing: true } => OpenDoorsMessages.Closed,
-            { Query.Planned: not null } => OpenDoorsMessages.HoursSaved,
+            { Query.Planned.IsClosing: true } => OpeningHoursMessages.Closed,
+            { Query.Planned: not null } => OpeningHoursMessages.HoursSaved,
             _ => ClosingMessages.ChoicesSaved,
         };
         var redirect = await RedirectToCalls(request, outcome.Value!, returnPath, message, cancellation);
@@ -85,8 +85,8 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
             return DeskResponse.Redirect(request.Context.HomePath, ClosingMessages.FinishesByItself);
         }
 
-        await grains.Mailer.LookNow(cancellation);
-        var hasMail = (await grains.Attention.Mail(request.By, request.Organisation, cancellation)).IsAvailable;
+        await grains.Mailer.SendQueuedMail(cancellation);
+        var hasMail = (await grains.NotificationSettings.GetMailPreferences(request.By, request.Organisation, cancellation)).IsAvailable;
         List<ActivityId> withCalls = [];
         List<ActivityId> withOptionalCalls = [];
         foreach (var activity in ProgrammeRow.GroupEntries(result.Chosen).SelectMany(it => it.Activities))

@@ -1,5 +1,5 @@
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.PersonalData;
 
 namespace NetworkBackend.Web.Desk.Closings;

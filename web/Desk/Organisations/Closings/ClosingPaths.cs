@@ -1,6 +1,6 @@
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 
 namespace NetworkBackend.Web.Desk.Closings;
 

@@ -59,7 +59,7 @@ public sealed record ClosingQuestion(string FormPath, ClosingScope Query)
     internal async Task<Outcome<ClosingQuestion>> WithProgramme(DeskRequest request, CancellationToken cancellation)
     {
         var closings = request.Context.Grains.Closings(request.Organisation);
-        var read = await closings.Read(request.By, Query, cancellation);
+        var read = await closings.PreviewProgramme(request.By, Query, cancellation);
         return read.Select(programme =>
             this with
             {
@@ -78,7 +78,7 @@ public sealed record ClosingQuestion(string FormPath, ClosingScope Query)
     internal async Task<ClosingQuestion> WithPeopleAndGuests(DeskRequest request, CancellationToken cancellation)
     {
         var people = People.ToBuilder();
-        ShapeChange trial = new(
+        ScheduleChange trial = new(
             ActivityShape.Cancelled,
             Physical: null,
             Digital: null,

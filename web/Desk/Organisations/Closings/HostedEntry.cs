@@ -16,7 +16,7 @@ public sealed record HostedEntry(OrganisationId Owner, string? Title, ImmutableA
         CancellationToken cancellation
     )
     {
-        var mentions = await request.Context.Grains.Mentions.List(
+        var mentions = await request.Context.Grains.PartnerConsent.List(
             request.By,
             request.Organisation,
             state: null,

@@ -1,5 +1,5 @@
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Closings;
@@ -20,7 +20,7 @@ internal sealed class ReopeningAnswers(IGrainFactory grains, PageRenderer render
     )
     {
         var grain = grains.Closings(request.Organisation);
-        var outcome = await grain.Reopen(request.CreateCommand(), question.ReadAnswer(request), cancellation);
+        var outcome = await grain.ReopenDays(request.CreateCommand(), question.ReadAnswer(request), cancellation);
         if (ClosingAnswers.DescribeFailure(request, outcome) is { } failure)
         {
             return await Ask(request.WithError(failure), await question.WithProgramme(request, cancellation));
@@ -29,7 +29,7 @@ internal sealed class ReopeningAnswers(IGrainFactory grains, PageRenderer render
         var message = question.House switch
         {
             null => ClosingMessages.ChoicesSaved,
-            { RemovesException: true } => OpenDoorsMessages.HoursSaved,
+            { RemovesException: true } => OpeningHoursMessages.HoursSaved,
             _ => ClosingMessages.Reopened,
         };
         return await closings.RedirectToCalls(request, outcome.Value!, returnPath, message, cancellation);

@@ -1,5 +1,5 @@
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 
 namespace NetworkBackend.Web.Desk.Closings;
 
@@ -45,7 +45,7 @@ internal sealed class ReopeningPages(IGrainFactory grains, ReopeningAnswers answ
 
         ReopeningQuestion aboutToday = new(request.Path, new(today, today), House: null);
         var question = await aboutToday.WithProgramme(request, cancellation);
-        var programme = await grains.ProgrammeQueries.Today(request.By, request.Organisation, cancellation);
+        var programme = await grains.ProgrammeQueries.GetToday(request.By, request.Organisation, cancellation);
         return programme.HasClosing ? question with { House = new(today, today), Today = programme } : question;
     }
 }

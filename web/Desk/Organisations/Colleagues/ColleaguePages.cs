@@ -1,5 +1,5 @@
-using NetworkBackend.Attention;
 using NetworkBackend.Keys;
+using NetworkBackend.Notifications;
 using NetworkBackend.Persons;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Programs;
@@ -70,7 +70,7 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
 
     private async Task<Outcome<ColleaguesModel>> LoadColleagues(DeskRequest request, CancellationToken cancellation)
     {
-        var staff = await grains.PersonQueries.Staff(
+        var staff = await grains.PersonQueries.ListStaff(
             request.By,
             request.Organisation,
             null,
@@ -98,7 +98,7 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         return await ShowSignInLink(
             request,
             details,
-            await grains.Colleagues.Add(request.CreateCommand(), colleague, cancellation),
+            await grains.Colleagues.AddColleague(request.CreateCommand(), colleague, cancellation),
             cancellation
         );
     }

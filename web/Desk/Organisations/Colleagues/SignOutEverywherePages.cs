@@ -80,7 +80,7 @@ internal sealed class SignOutEverywherePages(IGrainFactory grains, PageRenderer 
     {
         var isOwn = IsOwnAccount(request, person);
         var name = isOwn
-            ? await grains.PersonQueries.OwnName(request.By, cancellation)
+            ? await grains.PersonQueries.GetOwnName(request.By, cancellation)
             : (await grains.Person(person).Get(request.By, cancellation)).Value?.Details?.Name;
         return name is null ? null : new(person, name, isOwn);
     }

@@ -64,7 +64,7 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
     {
         var member = edit.MergedRequest.Organisation;
         var profile = model.Form.ApplySubmittedChanges(edit.MergedRequest);
-        var refusal = await grains.SignInAddresses.CheckContact(
+        var refusal = await grains.SignInAddresses.PreviewContactRefusal(
             edit.MergedRequest.By,
             member,
             profile.RecoveryContacts,
@@ -75,7 +75,7 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
             return refusal;
         }
 
-        var saved = await grains.Member(member).Put(edit.Command, profile, cancellation);
+        var saved = await grains.Member(member).SaveProfile(edit.Command, profile, cancellation);
         return saved.Select(_ => DeskResponse.Redirect(edit.MergedRequest.Path, ProfileMessages.DetailsSaved));
     }
 }

@@ -59,7 +59,7 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
             {
                 var page = await grains
                     .Activity(activity.Id)
-                    .VisibleRegistrations(request.By, state: null, last?.Id, limit, cancellation);
+                    .ListVisibleRegistrations(request.By, state: null, last?.Id, limit, cancellation);
                 return page.OrEmpty();
             }
         );

@@ -35,7 +35,7 @@ public sealed record NetworkChoice(
     ) =>
         await LoadFromAllowedNetworks(
             request,
-            await request.Context.Grains.NetworkQueries.OpenTo(owner, cancellation),
+            await request.Context.Grains.NetworkQueries.ListOpenForNewItems(owner, cancellation),
             storedNetworks,
             cancellation
         );

@@ -4,8 +4,8 @@ using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
+using NetworkBackend.Web.Desk.CrisisHelp;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Setup;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -115,7 +115,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             // Not the caller's token: a browser that leaves must not stop the list halfway.
             var invited = await request
                 .Context.Grains.Membership(network, organisation)
-                .Invite(
+                .InviteOrganisation(
                     request.CreateCommand($":{organisation}"),
                     request.ReadLineOrNull("rolle") ?? "member",
                     CancellationToken.None
@@ -129,7 +129,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     private async Task<DeskResponse> ShowOwnNetworks(DeskRequest request, CancellationToken cancellation) =>
         await renderer.RenderDeskPage<OwnNetworksPage>(
             request.Context,
-            await grains.NetworkQueries.MembershipsOf(request.Organisation, cancellation)
+            await grains.NetworkQueries.ListMembershipsOfOrganisation(request.Organisation, cancellation)
         );
 
     private async Task<DeskResponse> ShowNetwork(DeskRequest request, NetworkId id, CancellationToken cancellation)
@@ -141,7 +141,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
 
         var memberships = await PaginatedLists.ReadAll<MembershipView>(
             (last, limit) =>
-                grains.NetworkQueries.Members(
+                grains.NetworkQueries.ListMembershipsOfNetwork(
                     id,
                     new MembershipFilter(State: null, Role: null),
                     last?.Member.Value,
@@ -149,7 +149,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
                     cancellation
                 )
         );
-        var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
+        var open = await grains.NetworkQueries.ListOpenForNews(request.Organisation, cancellation);
 
         var activities = await NetworkPages.LoadListedActivities(grains, id, request.Context.Site.Now, cancellation);
         var coming = activities.Where(it => (it.Ends ?? it.Dated) > request.Context.Site.Now).Reverse();
@@ -169,8 +169,8 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             UpcomingActivities = [.. coming],
             Offerings = await LoadPublicOfferings(id, cancellation),
             JointTexts = await JointTextsOf(id, cancellation),
-            SignsOfLife = await grains.SignsOfLifeQueries.OfNetwork(request.By, id, cancellation),
-            InviteesWithRecordableAcceptance = await grains.NetworkQueries.Recordable(id, cancellation),
+            SignsOfLife = await grains.SignsOfLifeQueries.ListForNetwork(request.By, id, cancellation),
+            InviteesWithRecordableAcceptance = await grains.NetworkQueries.ListRecordableInvitees(id, cancellation),
             SelectedMembership = memberships.FirstOrDefault(it => it.Member.Value == request.Query["medlem"]),
         };
         return await renderer.RenderDeskPage<OwnNetworkPage>(request.Context, model);
@@ -179,7 +179,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     private Task<ImmutableArray<OfferingView>> LoadPublicOfferings(NetworkId id, CancellationToken cancellation) =>
         PaginatedLists.ReadAll<OfferingView>(
             (last, limit) =>
-                grains.OfferingQueries.Select(
+                grains.OfferingQueries.ListBySelection(
                     Caller.Public,
                     new Selection { Networks = [id] },
                     withFigures: false,
@@ -195,7 +195,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         Selection selection = new() { Networks = [id], Kinds = [.. kinds] };
         return PaginatedLists.ReadAll<ConsultationView>(
             (last, limit) =>
-                grains.ConsultationQueries.Select(
+                grains.ConsultationQueries.ListBySelection(
                     Caller.Public,
                     state: null,
                     selection,
@@ -232,10 +232,10 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         var outcome = request.PressedButton switch
         {
             MembershipButtons.Accept => await membership.Accept(command, since: null, cancellation),
-            MembershipButtons.End => await membership.Leave(command, cancellation),
-            MembershipButtons.Apply => await membership.Apply(command, "member", cancellation),
-            MembershipButtons.RecordYes => await membership.RecordYes(command, new(TakesPart: true), cancellation),
-            MembershipButtons.TakeBackYes => await membership.RecordYes(command, new(TakesPart: false), cancellation),
+            MembershipButtons.End => await membership.End(command, cancellation),
+            MembershipButtons.Apply => await membership.ApplyForMembership(command, "member", cancellation),
+            MembershipButtons.RecordYes => await membership.RecordConsent(command, new(TakesPart: true), cancellation),
+            MembershipButtons.TakeBackYes => await membership.RecordConsent(command, new(TakesPart: false), cancellation),
             var role when MembershipView.Roles.Contains(role) => await membership.ChangeRole(
                 command,
                 role,

@@ -144,7 +144,7 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
             return await CreateNetwork(request, profile, cancellation);
         }
 
-        var saved = await grains.Network(model.StoredNetwork.Id).Put(edit.Command, profile, cancellation);
+        var saved = await grains.Network(model.StoredNetwork.Id).SaveProfile(edit.Command, profile, cancellation);
         return saved.Select(it =>
             DeskResponse.Redirect(request.Context.Links.Network(it.Id), NetworkMessages.DetailsSaved)
         );
@@ -164,7 +164,7 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
             return DeskWords.InvalidInputRefusal(words.NameNeedsLetters);
         }
 
-        var started = await grains.Network(id).Put(request.CreateCommand(expected: 0), profile, cancellation);
+        var started = await grains.Network(id).SaveProfile(request.CreateCommand(expected: 0), profile, cancellation);
         if (!started.Succeeded)
         {
             var exists = (await grains.Network(id).Get(cancellation)).Succeeded;

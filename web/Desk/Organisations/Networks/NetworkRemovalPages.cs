@@ -61,7 +61,7 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
 
         // What is announced has to go, and its announcement follows. Staff may have given that further networks.
         var update = request.RouteId<UpdateId>("item");
-        var announced = update is null ? null : await grains.UpdateQueries.Announced(update.Value, cancellation);
+        var announced = update is null ? null : await grains.UpdateQueries.GetAnnouncedItem(update.Value, cancellation);
         RemovableItem? item = null;
         if ((request.RouteId<ActivityId>("item") ?? announced?.Activity) is { } activity)
         {
@@ -146,11 +146,11 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
     {
         if (request.RouteId<OfferingId>("item") is { } offering)
         {
-            await grains.Offering(offering).AcknowledgeRemoval(request.CreateCommand(), network, cancellation);
+            await grains.Offering(offering).AcknowledgeNetworkRemoval(request.CreateCommand(), network, cancellation);
         }
         else if (request.RouteId<ConsultationId>("item") is { } consultation)
         {
-            await grains.Consultation(consultation).AcknowledgeRemoval(request.CreateCommand(), network, cancellation);
+            await grains.Consultation(consultation).AcknowledgeNetworkRemoval(request.CreateCommand(), network, cancellation);
         }
         else if (request.RouteId<ActivityId>("item") is { } activity)
         {

@@ -31,7 +31,7 @@ public sealed record FailingWebhook(WebhookView Webhook, DeliveryView? LastDeliv
         {
             var log = await grains
                 .Webhook(webhook.Id)
-                .Deliveries(request.By, state: null, after: null, RecentDeliveries, cancellation);
+                .ListDeliveries(request.By, state: null, after: null, RecentDeliveries, cancellation);
             var last = log.OrEmpty()
                 .Where(it => it is { Attempted: not null, Error: not "overtaken" })
                 .MaxBy(it => it.Attempted);

@@ -48,14 +48,14 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
 
     private async Task<DeskResponse> ShowKeysAndFailingWebhooks(DeskRequest request, CancellationToken cancellation)
     {
-        var keys = await grains.KeyQueries.OfPrograms(request.By, request.Organisation, cancellation);
+        var keys = await grains.KeyQueries.ListProgramKeys(request.By, request.Organisation, cancellation);
         var webhooks = await FailingWebhook.LoadAll(request, grains, cancellation);
         return await renderer.RenderDeskPage<ProgramsPage>(request.Context, new ProgramsModel(keys, webhooks));
     }
 
     private async Task<KeyView?> FindKey(DeskRequest request, CancellationToken cancellation)
     {
-        var keys = await grains.KeyQueries.OfPrograms(request.By, request.Organisation, cancellation);
+        var keys = await grains.KeyQueries.ListProgramKeys(request.By, request.Organisation, cancellation);
         return keys.FirstOrDefault(it => it.Id == request.RouteId<KeyId>());
     }
 

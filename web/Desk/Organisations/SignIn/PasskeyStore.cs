@@ -26,12 +26,12 @@ internal sealed class PasskeyStore(IGrainFactory grains, ImmutableArray<UserPass
         byte[] credentialId,
         CancellationToken cancellationToken
     ) =>
-        (await grains.ApiKey(Passkeys.DeriveKeyId(credentialId)).Passkey(cancellationToken)).Value is { } passkey
+        (await grains.ApiKey(Passkeys.DeriveKeyId(credentialId)).GetPasskey(cancellationToken)).Value is { } passkey
             ? Passkeys.Deserialise(passkey)
             : null;
 
     public async Task<PasskeyOwner?> FindByPasskeyIdAsync(byte[] credentialId, CancellationToken cancellationToken) =>
-        (await grains.ApiKey(Passkeys.DeriveKeyId(credentialId)).Passkey(cancellationToken)).Succeeded ? new("") : null;
+        (await grains.ApiKey(Passkeys.DeriveKeyId(credentialId)).GetPasskey(cancellationToken)).Succeeded ? new("") : null;
 
     public Task<IList<UserPasskeyInfo>> GetPasskeysAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
         Task.FromResult<IList<UserPasskeyInfo>>([.. own]);

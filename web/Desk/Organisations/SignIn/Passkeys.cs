@@ -49,7 +49,7 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     /// </summary>
     public async Task<KeyId?> CompleteRegistration(DeskRequest request, CancellationToken cancellation)
     {
-        var challenge = await grains.SignInAttempt(request.ReadText("forsok")).End(cancellation);
+        var challenge = await grains.SignInAttempt(request.ReadText("forsok")).ConsumeChallenge(cancellation);
         if (challenge is null)
         {
             return null;
@@ -97,10 +97,10 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     /// <summary>The passkeys of a caller for their current organisation.</summary>
     public async Task<ImmutableArray<UserPasskeyInfo>> ListForCaller(Caller by, CancellationToken cancellation)
     {
-        var keys = (await grains.KeyQueries.Sessions(by, cancellation)).Where(it =>
+        var keys = (await grains.KeyQueries.ListSessions(by, cancellation)).Where(it =>
             it.Request.Purpose == KeyPurpose.Passkey
         );
-        var stored = await Task.WhenAll(keys.Select(it => grains.ApiKey(it.Id).Passkey(cancellation)));
+        var stored = await Task.WhenAll(keys.Select(it => grains.ApiKey(it.Id).GetPasskey(cancellation)));
         return [.. stored.Select(it => it.Value).OfType<string>().Select(Deserialise)];
     }
 
@@ -116,7 +116,7 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
             return
                 response.RootElement.GetProperty("id").GetString() is { } id
                 && Base64Url.IsValid(id)
-                && !(await grains.ApiKey(DeriveKeyId(Base64Url.DecodeFromChars(id))).Passkey(cancellation)).Succeeded
+                && !(await grains.ApiKey(DeriveKeyId(Base64Url.DecodeFromChars(id))).GetPasskey(cancellation)).Succeeded
                 ? id
                 : null;
         }
@@ -131,7 +131,7 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     /// </summary>
     public async Task<KeyId?> VerifySignIn(DeskRequest request, CancellationToken cancellation)
     {
-        var challenge = await grains.SignInAttempt(request.ReadText("forsok")).End(cancellation);
+        var challenge = await grains.SignInAttempt(request.ReadText("forsok")).ConsumeChallenge(cancellation);
         var result = challenge is null
             ? null
             : await CreatePasskeyHandler(request.Context, [])
@@ -195,7 +195,7 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     private async Task<PasskeyChallenge> StoreChallenge(string state, string options, CancellationToken cancellation)
     {
         var attempt = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
-        await grains.SignInAttempt(attempt).Begin(state, cancellation);
+        await grains.SignInAttempt(attempt).StoreChallenge(state, cancellation);
         return new(attempt, options);
     }
 

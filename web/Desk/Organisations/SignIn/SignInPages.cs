@@ -173,7 +173,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         }
 
         var ownPasskeys = await passkeys.ListForCaller(request.By, cancellation);
-        var ownAddress = await grains.SignInAddresses.Own(request.By, cancellation);
+        var ownAddress = await grains.SignInAddresses.GetOwnAddress(request.By, cancellation);
         ConfirmIdentityModel model = new(request.Path, HasPasskey: !ownPasskeys.IsEmpty)
         {
             SignInAddress = ownAddress.Usable,
@@ -300,7 +300,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     }
 
     private async Task<SignInLinkTarget?> FindLinkTarget(string code, CancellationToken cancellation) =>
-        KeyId.In(code) is { } id ? (await grains.ApiKey(id).LinkTarget(code, cancellation)).Value : null;
+        KeyId.In(code) is { } id ? (await grains.ApiKey(id).GetSignInLinkTarget(code, cancellation)).Value : null;
 
     /// <summary>
     /// True if this browser has what the link would give. People ask for a mailed link because their session is old.
@@ -328,7 +328,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             return null;
         }
 
-        var name = await grains.PersonQueries.OwnName(caller, cancellation);
+        var name = await grains.PersonQueries.GetOwnName(caller, cancellation);
         return new(name ?? request.Context.Words.RoleLabel(caller.Role), HomePathOf(link.Organisation));
     }
 

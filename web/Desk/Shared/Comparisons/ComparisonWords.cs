@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.Diff.Merging;
 using NetworkBackend.Html.Footnotes;
-using NetworkBackend.Shared.Texts.Merging;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Comparisons;

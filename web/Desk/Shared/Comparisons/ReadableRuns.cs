@@ -1,4 +1,5 @@
-using NetworkBackend.Shared.Texts;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Web.Desk.Comparisons;
 

@@ -1,6 +1,6 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.Diff.Merging;
 using NetworkBackend.Html.Footnotes;
-using NetworkBackend.Shared.Texts.Merging;
 
 namespace NetworkBackend.Web.Desk.Comparisons;
 

@@ -195,7 +195,7 @@ internal sealed class FormEditor(
                 if (old is not null)
                 {
                     return MergedText.FromDifferences(
-                        await grains.VersionQueries.Merge(old.DisplayValue.Trim('\n'), mine, theirs, cancellation)
+                        await grains.VersionQueries.PreviewMerge(old.DisplayValue.Trim('\n'), mine, theirs, cancellation)
                     );
                 }
             }
@@ -207,7 +207,7 @@ internal sealed class FormEditor(
     private async Task<string> LastEditorName(DeskRequest request, Form form, CancellationToken cancellation)
     {
         var author = form.EventStreamKey is var (kind, id)
-            ? await grains.VersionQueries.LastAuthor(request.By, kind, id, cancellation)
+            ? await grains.VersionQueries.GetLastAuthor(request.By, kind, id, cancellation)
             : null;
 
         // A text's history does not say who changed a number beside it.

@@ -38,7 +38,7 @@ internal sealed record OrganisationChoice(
         IEnumerable<string?> chosen
     )
     {
-        var unattended = await at.Grains.UpdateQueries.Unattended(
+        var unattended = await at.Grains.UpdateQueries.ListCentresWithoutStaff(
             [.. at.Site.OrganisationNames.Keys],
             CancellationToken.None
         );

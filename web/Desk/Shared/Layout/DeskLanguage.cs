@@ -26,10 +26,10 @@ internal sealed record DeskLanguage(string? LanguageInUrl, string BrowserLanguag
     {
         if (LanguageInUrl is null)
         {
-            return await grains.Attention.Language(by, cancellation) ?? BrowserLanguage;
+            return await grains.NotificationSettings.GetLanguage(by, cancellation) ?? BrowserLanguage;
         }
 
-        await grains.Attention.ChooseLanguage(by, LanguageInUrl, cancellation);
+        await grains.NotificationSettings.SetLanguage(by, LanguageInUrl, cancellation);
         return LanguageInUrl;
     }
 }

@@ -4,10 +4,10 @@ using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Html.Reading;
 using NetworkBackend.Ids;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.Layout;

@@ -35,7 +35,7 @@ internal sealed record JointItemOnPage(string RelativePath, ImmutableArray<Organ
 
         if (ConsultationId.TryFrom(id, out var consultationId))
         {
-            var response = await at.Grains.Consultation(consultationId).Response(at.By, cancellation);
+            var response = await at.Grains.Consultation(consultationId).GetResponse(at.By, cancellation);
             return new(links.Response(consultationId), response.Value?.Centres ?? []);
         }
 

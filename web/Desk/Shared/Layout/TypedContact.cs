@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 
 namespace NetworkBackend.Web.Desk.Layout;
 

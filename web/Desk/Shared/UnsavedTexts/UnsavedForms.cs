@@ -87,7 +87,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         async Task<UnsavedText?> Read(UnsavedText? text) =>
             text is null
                 ? null
-                : await grains.UnsavedTexts.Read(request.By, request.Context.Organisation, text.Of, cancellation);
+                : await grains.UnsavedTexts.GetText(request.By, request.Context.Organisation, text.Of, cancellation);
     }
 
     /// <summary>Opens the page of a submitted form again, with its text.</summary>
@@ -147,7 +147,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         {
             // The page that follows has the text too, under a number of its own.
             await StoreUnsavedText(request, origin, request.Context.FormNonce, AsSent, cancellation);
-            await grains.UnsavedTexts.End(
+            await grains.UnsavedTexts.DeleteText(
                 request.By,
                 request.Context.Organisation,
                 new TypedForm(origin.FormKey, number),
@@ -185,7 +185,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
 
         // Forms show only texts that are newer than the last one that was finished.
         TypedForm later = new(origin.FormKey, request.Context.FormNonce);
-        await grains.UnsavedTexts.End(
+        await grains.UnsavedTexts.DeleteText(
             request.By,
             request.Context.Organisation,
             later,
@@ -224,15 +224,15 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         {
             case UnsavedTextButtons.Restore:
                 return DeskResponse.Redirect(
-                    await texts.Restore(by, organisation, text, cancellation) is { } back
+                    await texts.RestoreText(by, organisation, text, cancellation) is { } back
                         ? UrlToContinueText(back)
                         : page
                 );
             case UnsavedTextButtons.Erase:
-                await texts.End(by, organisation, text, continued: null, EndOfText.Discarded, cancellation);
+                await texts.DeleteText(by, organisation, text, continued: null, EndOfText.Discarded, cancellation);
                 return DeskResponse.Redirect(page, SharedMessages.UnsavedTextErased);
             default:
-                await texts.MoveToBin(by, organisation, text, request.ReadLineOrNull("fortsatt", 100), cancellation);
+                await texts.MoveTextToBin(by, organisation, text, request.ReadLineOrNull("fortsatt", 100), cancellation);
                 return DeskResponse.Redirect(page, SharedMessages.Discarded);
         }
     }
@@ -250,7 +250,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     {
         if (origin is not null)
         {
-            await grains.UnsavedTexts.End(
+            await grains.UnsavedTexts.DeleteText(
                 request.By,
                 request.Context.Organisation,
                 new TypedForm(origin.FormKey, number),
@@ -266,7 +266,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             )
         )
         {
-            var text = await grains.UnsavedTexts.Read(request.By, request.Context.Organisation, other.Of, cancellation);
+            var text = await grains.UnsavedTexts.GetText(request.By, request.Context.Organisation, other.Of, cancellation);
             if (
                 text?.Fields.Where(FormOrigin.IsChanged)
                     .All(field =>
@@ -275,7 +275,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
                     ) == true
             )
             {
-                await grains.UnsavedTexts.End(
+                await grains.UnsavedTexts.DeleteText(
                     request.By,
                     request.Context.Organisation,
                     other.Of,
@@ -314,7 +314,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             Bases = OriginalTextDigests.ReadDigests(request, origin),
         };
         text = isChanged ? text with { Fields = [.. typedFields.Where(FormOrigin.IsToBeStored)] } : text;
-        return await grains.UnsavedTexts.Keep(
+        return await grains.UnsavedTexts.StoreText(
                 request.By,
                 request.Context.Organisation,
                 text,

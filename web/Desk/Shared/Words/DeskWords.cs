@@ -1,5 +1,5 @@
 using System.Collections.Frozen;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Words;
 

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Text;
 
-namespace NetworkBackend.Sources.Reading.Characters;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Characters;
 
 /// <summary>Replaces control characters by what the writing program meant.</summary>
 internal static class ControlCharacters

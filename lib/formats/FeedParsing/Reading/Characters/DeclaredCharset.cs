@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using System.Text.Unicode;
 using AngleSharp.Text;
 
-namespace NetworkBackend.Sources.Reading.Characters;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Characters;
 
 /// <summary>Decodes a document by the character set that it declares. Nothing is guessed.</summary>
 internal static partial class DeclaredCharset

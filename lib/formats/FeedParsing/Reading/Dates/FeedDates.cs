@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
-namespace NetworkBackend.Sources.Reading.Dates;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Dates;
 
 /// <summary>
 /// Reads ISO 8601, RFC 822, seconds since 1970, and dates in Norwegian, Sámi or English words.

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace NetworkBackend.Sources.Reading.Dates;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Dates;
 
 /// <summary>The names of zones, which .NET does not read: those of RFC 822, 5.1, and common others.</summary>
 internal static class FeedTimeZones

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace NetworkBackend.Sources.Reading.Dates;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Dates;
 
 /// <summary>
 /// The names of months in Norwegian, English and Northern Sámi, also abbreviated to three or more letters.

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace NetworkBackend.Sources.Reading.Dates;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Dates;
 
 /// <summary>Finds the day, time and zone in a date as people write it, such as "tirsdag 3. sept. 2026 kl. 9.05".</summary>
 internal static partial class WordedDates

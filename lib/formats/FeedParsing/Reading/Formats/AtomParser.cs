@@ -1,8 +1,8 @@
-using NetworkBackend.Sources.Reading.Characters;
-using NetworkBackend.Sources.Reading.Dates;
-using NetworkBackend.Sources.Reading.Markup;
+using NetworkBackend.Formats.FeedParsing.Reading.Characters;
+using NetworkBackend.Formats.FeedParsing.Reading.Dates;
+using NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
-namespace NetworkBackend.Sources.Reading.Formats;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Formats;
 
 /// <summary>Parses Atom 1.0 (RFC 4287) and 0.3, which has other names for some elements.</summary>
 internal static class AtomParser

@@ -1,9 +1,9 @@
 using System.Text.Json;
-using NetworkBackend.Sources.Reading.Characters;
-using NetworkBackend.Sources.Reading.Dates;
-using NetworkBackend.Sources.Reading.Markup;
+using NetworkBackend.Formats.FeedParsing.Reading.Characters;
+using NetworkBackend.Formats.FeedParsing.Reading.Dates;
+using NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
-namespace NetworkBackend.Sources.Reading.Formats;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Formats;
 
 /// <summary>Parses JSON Feed 1.0 and 1.1 (jsonfeed.org/version/1.1).</summary>
 internal static class JsonFeedParser

@@ -1,7 +1,7 @@
 using System.Globalization;
-using NetworkBackend.Sources.Reading.Markup;
+using NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
-namespace NetworkBackend.Sources.Reading.Formats;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Formats;
 
 /// <summary>Finds the files of an item: enclosures, and Yahoo's media elements.</summary>
 internal static class MediaParser

@@ -1,8 +1,8 @@
 using System.Globalization;
-using NetworkBackend.Sources.Reading.Dates;
-using NetworkBackend.Sources.Reading.Markup;
+using NetworkBackend.Formats.FeedParsing.Reading.Dates;
+using NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
-namespace NetworkBackend.Sources.Reading.Formats;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Formats;
 
 /// <summary>
 /// Parses RSS 0.90 to 2.0 (rssboard.org/rss-specification) and RDF (web.resource.org/rss/1.0/spec), with common

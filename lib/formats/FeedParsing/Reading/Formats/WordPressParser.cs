@@ -2,12 +2,13 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Sources.Cleaning;
-using NetworkBackend.Sources.Reading.Markup;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Reading.Markup;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Updates;
 
-namespace NetworkBackend.Sources.Reading.Formats;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Formats;
 
 /// <summary>A public post of a WordPress site. In a list of all posts, its item is empty.</summary>
 /// <param name="Id">Its number.</param>

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
 using AngleSharp.Html;
-using NetworkBackend.Sources.Reading.Characters;
+using NetworkBackend.Formats.FeedParsing.Reading.Characters;
 
-namespace NetworkBackend.Sources.Reading.Markup;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
 /// <summary>
 /// Resolves the character references of XML and HTML. Entities that a document declares are never resolved.

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 
-namespace NetworkBackend.Sources.Reading.Markup;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
 /// <summary>
 /// An element of a feed, with its name in lower case. The depth is limited to <see cref="ElementTree.MaxDepth"/>, so

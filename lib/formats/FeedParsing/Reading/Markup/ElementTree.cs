@@ -1,4 +1,4 @@
-namespace NetworkBackend.Sources.Reading.Markup;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
 /// <summary>Builds a tree of elements from markup with missing, wrong or superfluous tags.</summary>
 internal sealed class ElementTree(FlawList flaws)

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace NetworkBackend.Sources.Reading.Markup;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
 /// <summary>The XML namespaces of feeds, by their usual prefixes.</summary>
 internal static class FeedNamespaces

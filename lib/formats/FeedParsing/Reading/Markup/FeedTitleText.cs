@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Html;
 
-namespace NetworkBackend.Sources.Reading.Markup;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
 /// <summary>Converts titles and names of feeds to plain text in one line.</summary>
 internal static partial class FeedTitleText

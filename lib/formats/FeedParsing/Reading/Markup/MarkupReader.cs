@@ -1,4 +1,4 @@
-namespace NetworkBackend.Sources.Reading.Markup;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
 /// <summary>
 /// Splits markup into tokens in one pass, whatever its faults. Declarations and processing instructions are skipped.

@@ -1,4 +1,4 @@
-namespace NetworkBackend.Sources.Reading.Markup;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
 internal enum MarkupKind
 {

@@ -1,4 +1,4 @@
-namespace NetworkBackend.Sources.Reading.Markup;
+namespace NetworkBackend.Formats.FeedParsing.Reading.Markup;
 
 /// <summary>Elements of HTML whose content is neither markup nor readable text.</summary>
 internal static class RawElements

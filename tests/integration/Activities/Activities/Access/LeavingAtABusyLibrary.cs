@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Activities.Access;

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Activities.Access;
@@ -38,7 +38,7 @@ internal static class PrivatePages
     /// <summary>Waits for an e-mail to an address, counted from 1.</summary>
     public static async Task<MailMessage> WaitForMail(this RunningGateway gateway, string address, int number = 1)
     {
-        await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.LookNow(CancellationToken.None);
+        await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.SendQueuedMail(CancellationToken.None);
         await Waiting.Until(() => gateway.MailRecorder.Sent.Count(it => it.RecipientAddress == address) >= number);
         return gateway.MailRecorder.Sent.Where(it => it.RecipientAddress == address).ElementAt(number - 1);
     }

@@ -28,7 +28,7 @@ public class BeingCertified
         await activity.RecordAttendance(new(Editor(Sagatun), "attend", ""), new AttendanceMark(hers), none).Succeeds();
 
         var file = (
-            await activity.IssueCertificate(Person(1), new CertificateQuery(hers, ActivityFileFormat.Markdown), none)
+            await activity.GetCertificate(Person(1), new CertificateQuery(hers, ActivityFileFormat.Markdown), none)
         ).Value!;
         var text = Encoding.UTF8.GetString([.. file.Content]);
         Assert.Contains("**Deltaker:** Kari Nordmann\n", text, StringComparison.Ordinal);
@@ -37,7 +37,7 @@ public class BeingCertified
             text,
             Encoding.UTF8.GetString([
                 .. (
-                    await activity.IssueCertificate(
+                    await activity.GetCertificate(
                         Editor(Kbt),
                         new CertificateQuery(hers, ActivityFileFormat.Markdown),
                         none
@@ -51,13 +51,13 @@ public class BeingCertified
         {
             Assert.Equal(
                 (
-                    await activity.IssueCertificate(
+                    await activity.GetCertificate(
                         by,
                         new CertificateQuery(new("reg-nnnnnnnnnnnn"), ActivityFileFormat.Html),
                         none
                     )
                 ).Refusal,
-                (await activity.IssueCertificate(by, new CertificateQuery(hers, ActivityFileFormat.Html), none)).Refusal
+                (await activity.GetCertificate(by, new CertificateQuery(hers, ActivityFileFormat.Html), none)).Refusal
             );
             Assert.Equal("registration.not_found", await Code(activity, by, hers));
         }
@@ -103,7 +103,7 @@ public class BeingCertified
             .RecordAttendance(new(Editor(Sagatun), "attend-last", ""), new AttendanceMark(hers), none)
             .Succeeds();
         var file = (
-            await activity.IssueCertificate(Person(1), new CertificateQuery(hers, ActivityFileFormat.Markdown), none)
+            await activity.GetCertificate(Person(1), new CertificateQuery(hers, ActivityFileFormat.Markdown), none)
         ).Value!;
         Assert.Contains(
             "**Til stede:** 3 av 4 dager\n",
@@ -132,7 +132,7 @@ public class BeingCertified
     }
 
     private static async Task<string?> Code(IActivityGrain activity, Caller by, RegistrationId id) =>
-        (await activity.IssueCertificate(by, new CertificateQuery(id, ActivityFileFormat.Html), none)).Refusal?.Code;
+        (await activity.GetCertificate(by, new CertificateQuery(id, ActivityFileFormat.Html), none)).Refusal?.Code;
 
     private static async Task<IActivityGrain> Open(SiloHost silo, NewActivity? plan = null)
     {
@@ -145,7 +145,7 @@ public class BeingCertified
     }
 
     private static async Task<RegistrationId> Come(IActivityGrain activity, int person) =>
-        (await activity.Register(new(Person(person), $"come-{person}", ""), Example.SeatRequest(), none)).Value!.Id;
+        (await activity.RegisterParticipant(new(Person(person), $"come-{person}", ""), Example.SeatRequest(), none)).Value!.Id;
 
     private static Command Does(string what) => new(Editor(Sagatun), what, "");
 }

@@ -1,10 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
+using NetworkBackend.Notifications;
 using NetworkBackend.Tests.Activities.Access;
-using NetworkBackend.Tests.Attention;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Notifications;
 
 namespace NetworkBackend.Tests.Activities.Desk;
 
@@ -353,7 +353,7 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
     {
         gateway.Clock.Now += TimeSpan.FromHours(hours);
         var activity = gateway.Services.GetRequiredService<IGrainFactory>().Activity(new ActivityId(_id));
-        await activity.AsReference<IActsWhenDue>().RunDueWork(CancellationToken.None);
+        await activity.AsReference<IHasDeadlines>().RunDueWork(CancellationToken.None);
         await _centre.WaitForMail();
     }
 

@@ -1,6 +1,6 @@
 using NetworkBackend.Tests.Activities.Access;
-using NetworkBackend.Tests.Attention;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Notifications;
 
 namespace NetworkBackend.Tests.Activities.Desk;
 

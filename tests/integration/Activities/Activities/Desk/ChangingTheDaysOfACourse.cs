@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 

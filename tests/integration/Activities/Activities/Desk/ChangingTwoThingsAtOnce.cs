@@ -1,7 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Tests.Activities.Desk;
 
@@ -35,13 +35,13 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
         );
         await Grains
             .Person(colleague.Person)
-            .RegisterAs(command, colleague.Details, colleague.Authority, default)
+            .RegisterWithRole(command, colleague.Details, colleague.Authority, default)
             .Succeeds();
 
-        var secret = (await Grains.Colleagues.Add(command, colleague, default)).Value?.Secret;
+        var secret = (await Grains.Colleagues.AddColleague(command, colleague, default)).Value?.Secret;
 
         Assert.NotNull(secret);
-        Assert.Equal(secret, (await Grains.Colleagues.Add(command, colleague, default)).Value?.Secret);
+        Assert.Equal(secret, (await Grains.Colleagues.AddColleague(command, colleague, default)).Value?.Secret);
         Assert.Single((await gateway.Operator.Get($"/v1/centres/{centre}/staff")).Items);
     }
 

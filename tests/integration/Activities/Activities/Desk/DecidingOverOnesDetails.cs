@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;

@@ -161,7 +161,7 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
         var id = gateway.UniqueName("nett");
         await Create($"/v1/networks/{id}", new { kind = "regional", name = id });
         var membership = Grains.Membership(new(id), new(course.Centre));
-        Assert.Null((await membership.Invite(NewCommand(), "member", default)).Refusal);
+        Assert.Null((await membership.InviteOrganisation(NewCommand(), "member", default)).Refusal);
         Assert.Null((await membership.Accept(NewCommand(), null, default)).Refusal);
         return id;
     }

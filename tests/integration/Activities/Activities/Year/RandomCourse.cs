@@ -93,7 +93,7 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
     {
         var email = byMail ? gateway.Mailbox("gjest") : null;
         using var visitor = await gateway.SignUp(Path, "Kari", email ?? "912 34 567");
-        var own = await Grain.OwnRegistrations(PrivateLink.Of(visitor.Path.Split('/')[^1]), default);
+        var own = await Grain.ListOwnRegistrations(PrivateLink.Of(visitor.Path.Split('/')[^1]), default);
         Guests.Add(new(own.Value.Single().Id.Value, visitor.Path, email) { Told = Plan });
     }
 
@@ -108,7 +108,7 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
             )
         )
         {
-            var seen = (await Grain.Registration(Caller.System, call.Id, default)).Value!.Changed!.Count;
+            var seen = (await Grain.GetRegistration(Caller.System, call.Id, default)).Value!.Changed!.Count;
             Assert.Null(
                 await Grain.MarkParticipantAsContacted(
                     new(Caller.System, gateway.UniqueName("call"), ""),

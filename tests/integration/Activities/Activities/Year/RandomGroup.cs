@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Tests.Agendas;
 
 namespace NetworkBackend.Tests.Activities.Year;
@@ -25,7 +25,7 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
         var profile = new { kind = "regional", name = _network };
         await gateway.Operator.Put($"/v1/networks/{_network}", profile, isNew).IsStatus(201);
         var membership = gateway.Services.GetRequiredService<IGrainFactory>().Membership(new(_network), new(_centre));
-        Assert.Null((await membership.Invite(new(Caller.System, "invite", ""), "member", default)).Refusal);
+        Assert.Null((await membership.InviteOrganisation(new(Caller.System, "invite", ""), "member", default)).Refusal);
         Assert.Null((await membership.Accept(new(Caller.System, "accept", ""), null, default)).Refusal);
         var hours = new
         {

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Agendas;
 using NetworkBackend.Tests.Faults;
@@ -93,7 +93,7 @@ public class TellingTheTruthForAYear
         var grains = gateway.Services.GetRequiredService<IGrainFactory>();
         var rows = gateway.Services.GetRequiredService<IReadModel>();
         await course.Grain.RunDueWork(default);
-        await grains.HouseWatch.CatchUp(default);
+        await grains.VenueChangeRelay.RelayPendingChanges(default);
         await Waiting.Until(() => course.Grain.DispatchOutbox(default));
         await Waiting.Until(async () =>
         {
@@ -116,7 +116,7 @@ public class TellingTheTruthForAYear
         var plan = course.Plan;
         var selection = AgendaSelection.Coming(today) with { Centres = [new(course.Centre)], WithoutCancelled = true };
         var agenda = (
-            await gateway.Services.GetRequiredService<IGrainFactory>().AgendaQueries.Read(selection, null, 100, default)
+            await gateway.Services.GetRequiredService<IGrainFactory>().AgendaQueries.ListOccurrences(selection, null, 100, default)
         ).Items;
         Assert.Equal(plan.Coming(today), agenda.Select(it => it.Day));
         Assert.Equal(
@@ -149,7 +149,7 @@ public class TellingTheTruthForAYear
     )
     {
         var grains = gateway.Services.GetRequiredService<IGrainFactory>();
-        var occurrences = (await grains.AgendaQueries.OfActivity(new(course.Id), default)).Value;
+        var occurrences = (await grains.AgendaQueries.ListActivityOccurrences(new(course.Id), default)).Value;
         Assert.Equal(occurrences[0].Activity!.Starts, occurrences[0].Starts);
         Assert.Equal(occurrences[0].Activity!.Ends, occurrences[^1].Ends);
 
@@ -181,7 +181,7 @@ public class TellingTheTruthForAYear
     private static async Task CheckGuests(RunningGateway gateway, RandomCourse course, DateOnly today)
     {
         var plan = course.Plan;
-        var list = (await course.Grain.Registrations(Caller.System, null, null, 1000, default)).Value.ToDictionary(
+        var list = (await course.Grain.ListRegistrations(Caller.System, null, null, 1000, default)).Value.ToDictionary(
             it => it.Id.Value,
             it => it.State
         );

@@ -114,7 +114,7 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
 
     private async Task AssertAllAgree(StagedDay day, Row[] rows, Row[] cancelled, Func<Row, int> notifications)
     {
-        await Grains.HouseWatch.CatchUp(default);
+        await Grains.VenueChangeRelay.RelayPendingChanges(default);
         foreach (var row in rows)
         {
             var isOff = cancelled.Contains(row);
@@ -156,10 +156,10 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
 
         var activity = Grains.Activity(new(row.Activity!));
         var editor = TestCaller.Editor(new OrganisationId(day.Centre));
-        var log = await activity.ReadCallLog(editor, default);
+        var log = await activity.GetCallLog(editor, default);
         foreach (var change in log.Changes)
         {
-            var registration = await activity.Registration(editor, change.Id, default);
+            var registration = await activity.GetRegistration(editor, change.Id, default);
             Assert.True(registration.Value!.State is RegistrationState.Registered or RegistrationState.Attended);
             Assert.Equal(notifications, registration.Value.Changed!.Count);
         }

@@ -41,7 +41,7 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter, 
     {
         var grains = Services.GetRequiredService<IGrainFactory>();
         Assert.True(await grains.Teller($"closings/o:{centre}").DispatchOutbox(default));
-        await grains.Mailer.LookNow(default);
+        await grains.Mailer.SendQueuedMail(default);
     }
 
     /// <summary>Lets somebody else act after a page has read an item, and before its count reaches the grain.</summary>

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Tests.Agendas.Reconciling;
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Agendas.Reconciling;

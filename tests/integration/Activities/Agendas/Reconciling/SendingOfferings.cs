@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Agendas.Reconciling;

@@ -41,7 +41,7 @@ public sealed class WaitingForStaff(RunningGateway gateway) : IAsyncLifetime
         await gateway.Operator.Patch($"/v1/offerings/{_offering}", new { price = "0 kr" }, IfMatch.Any).IsStatus(200);
         var changed = group with { Title = "Sang", Times = [new([DayOfWeek.Monday], new(9, 0), new(10, 0))] };
 
-        var comparison = await Grains.Offering(_offering).CompareWithWanted(Caller.System, List, changed, default);
+        var comparison = await Grains.Offering(_offering).PreviewReconciliation(Caller.System, List, changed, default);
         var result = await Send(List with { Ticked = [ProgrammeField.Title] }, changed);
 
         Assert.Equal(
@@ -112,7 +112,7 @@ public sealed class WaitingForStaff(RunningGateway gateway) : IAsyncLifetime
 
         var dates = await new ProgrammeRecords(gateway, _centre.Value).ReadAgenda(Day.AddDays(-1), Day);
         Assert.Equal([11, 10], dates.Select(it => it.Hour));
-        var comparison = await Grains.Offering(_offering).CompareWithWanted(Caller.System, List, later, default);
+        var comparison = await Grains.Offering(_offering).PreviewReconciliation(Caller.System, List, later, default);
         Assert.Empty(comparison.Value!.Differences);
     }
 

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Tests.Attention;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Notifications;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 

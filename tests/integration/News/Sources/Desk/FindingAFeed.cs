@@ -1,7 +1,7 @@
 using System.Text;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Sources.WordPress;
-using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.Sources.Desk;
 
@@ -52,7 +52,7 @@ public sealed class FindingAFeed(RunningGateway gateway) : NewsFromWordPress(gat
         staff.ShowsNo("Virker");
         var source = Assert.Single((await Editor.Get($"/v1/centres/{Centre}/sources")).Items);
         Assert.Equal(("silent", "feed.no_items"), (TextOf(source, "state"), TextOf(source, "reason")));
-        Assert.Equal([WaitingTypes.Silent], await ReadTaskTypes());
+        Assert.Equal([TaskTypes.Silent], await ReadTaskTypes());
 
         Serve(Feed(Item("tur", "Tur", Story)), "/category/tom/feed/");
         await staff.Press("Les nå");
@@ -116,7 +116,7 @@ public sealed class FindingAFeed(RunningGateway gateway) : NewsFromWordPress(gat
         Serve(Feed(Comment));
 
         await PollSource(source);
-        Assert.Equal([WaitingTypes.OnlyComments], await ReadTaskTypes());
+        Assert.Equal([TaskTypes.OnlyComments], await ReadTaskTypes());
         using var staff = await OpenSources();
         await staff.Press("Trekk tilbake");
         await AssertPublic("Tur");

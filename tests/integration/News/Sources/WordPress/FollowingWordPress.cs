@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Sources;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Tests.Sources.WordPress;
 
@@ -103,7 +103,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
         await Poll();
 
         await AssertPublic("Dugnad", "Min vei");
-        Assert.Equal([WaitingTypes.MissingPosts], await ReadTaskTypes());
+        Assert.Equal([TaskTypes.MissingPosts], await ReadTaskTypes());
     }
 
     [Theory, InlineData("301 Moved Permanently\r\nLocation: /?p=2"), InlineData("410 Gone")]
@@ -114,7 +114,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
         story.IsPublic = false;
 
         await Poll();
-        Assert.Equal([WaitingTypes.MissingPosts], await ReadTaskTypes());
+        Assert.Equal([TaskTypes.MissingPosts], await ReadTaskTypes());
 
         using var staff = await OpenSources();
         await staff.Press("Trekk tilbake");
@@ -159,7 +159,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
         await Poll();
         var ids = await ReadIdsByTitle();
         Assert.Equal(8, ids.Count);
-        Assert.Equal([WaitingTypes.MissingPosts], await ReadTaskTypes());
+        Assert.Equal([TaskTypes.MissingPosts], await ReadTaskTypes());
 
         posts[6].IsPublic = false;
         await Poll();
@@ -197,7 +197,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
         await staff.Press("Behold");
 
         staff.Shows(ListHasChanged);
-        Assert.Equal([WaitingTypes.MissingPosts], await ReadTaskTypes());
+        Assert.Equal([TaskTypes.MissingPosts], await ReadTaskTypes());
     }
 
     [Fact]
@@ -248,7 +248,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
         Site.NamedApi = "/wp-json/";
         await Poll();
         await AssertShownOnce("Dugnad", "Tur", "Min vei");
-        Assert.Equal([WaitingTypes.MissingPosts], await ReadTaskTypes());
+        Assert.Equal([TaskTypes.MissingPosts], await ReadTaskTypes());
 
         older.Save();
         await Poll();

@@ -1,5 +1,5 @@
 using NetworkBackend.Sources.WordPress;
-using NetworkBackend.Waiting;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Tests.Sources.WordPress;
 
@@ -94,7 +94,7 @@ public sealed class ImportingFromPageBuilders(RunningGateway gateway) : NewsFrom
         await Upgrade();
 
         var tasks = await Editor.Get($"/v1/centres/{Centre}/waiting");
-        Assert.Equal(asks, tasks.Items.Any(it => TextOf(it, "type") == WaitingTypes.OriginalChanged));
+        Assert.Equal(asks, tasks.Items.Any(it => TextOf(it, "type") == TaskTypes.OriginalChanged));
         Assert.Equal(edited, Body(await Editor.Get(path)));
         await Gateway.Public.Get(path).IsStatus(asks ? 410 : 200);
     }

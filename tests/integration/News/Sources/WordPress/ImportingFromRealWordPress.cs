@@ -1,5 +1,5 @@
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.Sources.WordPress;
 
@@ -225,7 +225,7 @@ public sealed class ImportingFromRealWordPress(RunningGateway gateway) : NewsFro
 
         await site.Call("edit", story, new { post_status = "private" });
         await staff.Press("Les nå");
-        Assert.Equal([WaitingTypes.MissingPosts], await ReadTaskTypes());
+        Assert.Equal([TaskTypes.MissingPosts], await ReadTaskTypes());
 
         await staff.Press("Trekk tilbake");
         await AssertPublic("Dugnad");

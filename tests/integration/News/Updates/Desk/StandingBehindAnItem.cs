@@ -1,5 +1,5 @@
-using NetworkBackend.Tests.Attention;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Notifications;
 
 namespace NetworkBackend.Tests.Updates.Desk;
 

@@ -1,8 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Keys;
-using NetworkBackend.Tests.Attention.SignInByMail;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Notifications.SignInByMail;
 
 namespace NetworkBackend.Tests.Keys.Desk;
 
@@ -171,7 +171,7 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
         var identity = $"{staff.Person} {name}";
         Command command = new(by, identity, Fingerprint: "");
         Assert.Null((await Grains.Person(new(staff.Person)).LinkIdentity(command, "entra", identity, default)).Refusal);
-        _rows.Add((name, async () => await Grains.PersonQueries.Linked(identity, default) is not null));
+        _rows.Add((name, async () => await Grains.PersonQueries.GetIdentityLink(identity, default) is not null));
     }
 
     private async Task<PasskeyDevice> Passkey(string session)

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Tests.Attention.SignInByMail;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Notifications.SignInByMail;
 using NetworkBackend.Tests.Restores;
 
 namespace NetworkBackend.Tests.Keys.Desk;
@@ -68,11 +68,11 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         var person = Grains.Person(new(kari.Staff.Person));
         var passkey = Grains.ApiKey(new($"key-{kari.Staff.Person[4..]}"));
 
-        Assert.Null(await person.EndCredentials(By(owner), new(kari.Staff.Centre), default));
+        Assert.Null(await person.RevokeCredentials(By(owner), new(kari.Staff.Centre), default));
 
-        Assert.NotNull(await person.EndCredentials(By(late), new(kari.Staff.Centre), default));
+        Assert.NotNull(await person.RevokeCredentials(By(late), new(kari.Staff.Centre), default));
         await passkey.AddPasskey(By(late), "Telefon", "public key", default);
-        Assert.False((await passkey.Passkey(default)).Succeeded);
+        Assert.False((await passkey.GetPasskey(default)).Succeeded);
         Assert.Equal(["session of link", OperatorsIdentity], await kari.TryEachCredential());
 
         Command By(Caller caller) => new(caller, gateway.UniqueName("command"), Fingerprint: "");

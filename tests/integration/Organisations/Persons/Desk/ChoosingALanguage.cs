@@ -1,6 +1,6 @@
 using System.IO.Compression;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Persons.Desk;

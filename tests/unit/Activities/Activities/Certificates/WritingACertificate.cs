@@ -3,7 +3,7 @@ using System.Text;
 using NetworkBackend.Activities;
 using NetworkBackend.Activities.Certificates;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Shared.Exports;
+using NetworkBackend.Formats.DocumentWriters;
 using NetworkBackend.Tests.Exports;
 using static NetworkBackend.Tests.Activities.Example;
 

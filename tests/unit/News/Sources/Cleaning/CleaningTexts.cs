@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Html;
-using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Sources.Cleaning;

@@ -1,4 +1,4 @@
-using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 
 namespace NetworkBackend.Tests.Sources.Cleaning;
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Sources.Cleaning;

@@ -1,8 +1,8 @@
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Sources.Cleaning;
-using NetworkBackend.Sources.Reading;
-using NetworkBackend.Sources.Reading.Formats;
-using NetworkBackend.Sources.Recognising;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading.Formats;
+using NetworkBackend.Formats.FeedParsing.Recognising;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Sources.WordPress;
 
 namespace NetworkBackend.Tests.Sources.Cleaning;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 
 namespace NetworkBackend.Tests.Sources.Cleaning;
 

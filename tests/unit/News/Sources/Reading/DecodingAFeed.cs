@@ -1,5 +1,5 @@
 using System.Text;
-using NetworkBackend.Sources.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading;
 
 namespace NetworkBackend.Tests.Sources.Reading;
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Sources.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading;
 
 namespace NetworkBackend.Tests.Sources.Reading;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
-using NetworkBackend.Sources.Reading;
-using NetworkBackend.Sources.Reading.Dates;
+using NetworkBackend.Formats.FeedParsing.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading.Dates;
 
 namespace NetworkBackend.Tests.Sources.Reading;
 

@@ -1,5 +1,5 @@
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Html.Converting;
-using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Sources.Recognising;
 
 namespace NetworkBackend.Tests.Sources.Recognising;

@@ -1,4 +1,4 @@
-using NetworkBackend.Sources.Reading;
+using NetworkBackend.Formats.FeedParsing.Reading;
 using NetworkBackend.Sources.Scheduling;
 
 namespace NetworkBackend.Tests.Sources.Scheduling;

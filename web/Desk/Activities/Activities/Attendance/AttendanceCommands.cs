@@ -1,8 +1,8 @@
 using System.Globalization;
 using Microsoft.AspNetCore.WebUtilities;
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Activities.Editing;
 using NetworkBackend.Web.Desk.Layout;
@@ -14,7 +14,7 @@ namespace NetworkBackend.Web.Desk.Activities.Attendance;
 internal sealed class AttendanceCommands(
     DeskRequest request,
     IActivityGrain activity,
-    IAttention attention,
+    INotificationSettings attention,
     AttendanceListAddress address
 )
 {
@@ -67,8 +67,8 @@ internal sealed class AttendanceCommands(
     {
         var refusal =
             Button == AttendanceButtons.MakeDoorLink
-                ? (await activity.MakeDoorLink(command, cancellation)).Refusal
-                : await activity.WithdrawDoorLink(command, cancellation);
+                ? (await activity.CreateCheckInLink(command, cancellation)).Refusal
+                : await activity.RevokeCheckInLink(command, cancellation);
         return refusal is null ? DeskResponse.Redirect($"{address.Url}#dor") : refusal;
     }
 
@@ -126,7 +126,7 @@ internal sealed class AttendanceCommands(
         }
 
         var recipients = await AffectedPeople.Load(request, activity: null, sent.Value.Told, cancellation);
-        await request.Context.Grains.Mailer.LookNow(cancellation);
+        await request.Context.Grains.Mailer.SendQueuedMail(cancellation);
         var counts = QueryHelpers.ParseQuery(ActivitySaveFeedback.QueryWithCounts(recipients).Value);
         var done = recipients.CanSendMail ? ActivityMessages.MessageSent : ActivityMessages.MessageListed;
         return DeskResponse.Redirect(QueryHelpers.AddQueryString(address.Url, counts), done);
@@ -135,7 +135,7 @@ internal sealed class AttendanceCommands(
     /// <summary>One call settles everything that the page listed for the person.</summary>
     private async Task<Outcome<DeskResponse>> CompleteFollowUps(RegistrationId id, CancellationToken cancellation)
     {
-        var registration = await activity.Registration(request.By, id, cancellation);
+        var registration = await activity.GetRegistration(request.By, id, cancellation);
         if (!registration.Succeeded)
         {
             return registration.Refusal;
@@ -230,7 +230,7 @@ internal sealed class AttendanceCommands(
     /// <summary>Explains why somebody is still listed after a call has been recorded; null if they are not.</summary>
     private async Task<Refusal?> WarnOfLaterUndeliveredMail(RegistrationView person, CancellationToken cancellation)
     {
-        var undelivered = await attention.Undelivered([person.Id], cancellation);
+        var undelivered = await attention.ListUndeliveredMail([person.Id], cancellation);
         if (!undelivered.Any(it => !it.IsFollowedUp))
         {
             return null;

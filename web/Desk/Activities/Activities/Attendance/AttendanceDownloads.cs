@@ -43,7 +43,7 @@ internal sealed class AttendanceDownloads(IGrainFactory grains) : IDeskSection
         && (
             await grains
                 .Activity(id)
-                .IssueCertificate(
+                .GetCertificate(
                     request.By,
                     new CertificateQuery(registrationId, ActivityFileFormat.Docx),
                     cancellation
@@ -70,7 +70,7 @@ internal sealed class AttendanceDownloads(IGrainFactory grains) : IDeskSection
         {
             var file = await grains
                 .Activity(id)
-                .IssueCertificate(request.By, new CertificateQuery(person.Id, ActivityFileFormat.Html), cancellation);
+                .GetCertificate(request.By, new CertificateQuery(person.Id, ActivityFileFormat.Html), cancellation);
             sheets.AddRange(file.Succeeded ? [file.Value.Content] : []);
         }
 

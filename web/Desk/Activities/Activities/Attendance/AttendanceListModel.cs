@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Attendance;
@@ -21,7 +21,7 @@ public sealed record AttendanceListModel(
     public bool CanSendMail { get; init; }
 
     /// <summary>The door link for volunteers; null if there is none.</summary>
-    public DoorLink? CheckInLink { get; init; }
+    public CheckInLink? CheckInLink { get; init; }
 
     /// <summary>The participant whose seat link was asked for or replaced, with its code; null if none was.</summary>
     public (RegistrationId Of, string Code)? RequestedSeatLink { get; init; }

@@ -85,7 +85,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     private async Task<DeskResponse> SendCommand(DeskRequest request, ActivityId id, CancellationToken cancellation)
     {
         var address = AttendanceListAddress.Read(request, id);
-        AttendanceCommands commands = new(request, grains.Activity(id), grains.Attention, address);
+        AttendanceCommands commands = new(request, grains.Activity(id), grains.NotificationSettings, address);
         var outcome = await commands.Send(cancellation);
         if (!outcome.Succeeded)
         {
@@ -113,11 +113,11 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     {
         var code =
             request.PressedButton == AttendanceButtons.ShowLink
-                ? await activity.ShowPrivateLink(request.CreateCommand(), registrationId, cancellation)
+                ? await activity.RevealPrivateLink(request.CreateCommand(), registrationId, cancellation)
                 : (await activity.ReplacePrivateLink(request.CreateCommand(), registrationId, cancellation)).Select(
                     it => it.PrivateCode!
                 );
-        await grains.Mailer.LookNow(cancellation);
+        await grains.Mailer.SendQueuedMail(cancellation);
         return code.Succeeded
             ? await Show(request, (registrationId, code.Value), cancellation)
             : await Show(request.WithError(code.Refusal), cancellation);
@@ -130,7 +130,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         CancellationToken cancellation
     )
     {
-        var stored = await grains.Activity(id).Registration(request.By, registrationId, cancellation);
+        var stored = await grains.Activity(id).GetRegistration(request.By, registrationId, cancellation);
         if (ConflictingAnswers.AddWarning(request, stored.Value?.Details) is { } warned)
         {
             // The warning stands above the whole list.
@@ -150,7 +150,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             return await Show(request.WithError(refusal), cancellation);
         }
 
-        await grains.Mailer.LookNow(cancellation);
+        await grains.Mailer.SendQueuedMail(cancellation);
         return ParticipantConfirmation.Redirect(
             AttendanceListAddress.Read(request, id).ListUrl,
             corrected.Value!,

@@ -17,13 +17,13 @@ internal sealed class AttendanceListReader(IGrainFactory grains) : ISingleton
             return null;
         }
 
-        var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
+        var mail = await grains.NotificationSettings.GetMailPreferences(request.By, request.Organisation, cancellation);
         var list = await BuildModel(request, activity.Value, registrations.Value, cancellation);
         var followUps = await grain.ListParticipantsToContact(request.By, mail.IsAvailable, cancellation);
         list = list with
         {
             CanSendMail = mail.IsAvailable,
-            CheckInLink = await grain.DoorLink(request.By, cancellation),
+            CheckInLink = await grain.GetCheckInLink(request.By, cancellation),
             FollowUps = followUps.Where(it => it.Kind != FollowUpKind.Needs).ToLookup(it => it.Id, it => it.Kind),
             ChangedNeeds = [.. followUps.Where(it => it.Kind == FollowUpKind.Needs).Select(it => it.Id)],
             Messages = await grain.ListSentMessages(request.By, cancellation),
@@ -39,7 +39,7 @@ internal sealed class AttendanceListReader(IGrainFactory grains) : ISingleton
     )
     {
         var activity = await grains.Activity(id).Get(request.By, cancellation);
-        var registration = await grains.Activity(id).Registration(request.By, person, cancellation);
+        var registration = await grains.Activity(id).GetRegistration(request.By, person, cancellation);
         if (!activity.Succeeded || !registration.Succeeded)
         {
             return null;
@@ -59,7 +59,7 @@ internal sealed class AttendanceListReader(IGrainFactory grains) : ISingleton
         var address = AttendanceListAddress.Read(request, activity.Id);
         var day = SelectDay(activity, address.Day, request.Context.Site.Now);
         ImmutableArray<RegistrationId> ids = [.. registrations.Select(it => it.Id)];
-        var undelivered = await grains.Attention.Undelivered(ids, cancellation);
+        var undelivered = await grains.NotificationSettings.ListUndeliveredMail(ids, cancellation);
         ParticipantActionsQuery query = new(ids, day);
         var actions = await grains
             .Activity(activity.Id)

@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
-using NetworkBackend.Web.SignUps;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.SignUps;
 
 namespace NetworkBackend.Web.Desk.Activities.Attendance;
 

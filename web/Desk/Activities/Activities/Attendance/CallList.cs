@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
+using NetworkBackend.Notifications;
 using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Layout;
 
@@ -52,7 +52,7 @@ internal static class CallList
             return [];
         }
 
-        var log = await grains.Activity(list.Activity.Id).ReadCallLog(request.By, cancellation);
+        var log = await grains.Activity(list.Activity.Id).GetCallLog(request.By, cancellation);
         var latest = log.Calls.LastOrDefault(it => justTicked is null || it.Id == justTicked);
         var changes = log.Changes.Where(it => !it.IsOver).ToDictionary(it => it.Id);
         var calls = list
@@ -69,7 +69,7 @@ internal static class CallList
             [.. calls.Select(it => new SmsRecipient(it.Person, it.Change, !it.Messages.IsEmpty))],
             await FindSenderName(request, cancellation)
         );
-        var texts = await grains.SmsQueries.Compose(query, cancellation);
+        var texts = await grains.SmsQueries.ListTexts(query, cancellation);
         return [.. calls.Select((call, index) => call with { SmsText = texts.ElementAtOrDefault(index) })];
     }
 

@@ -93,7 +93,7 @@ internal static class ParticipantConfirmation
         SeatCursor beforeEvent = new(version, Index: -1);
         var entries = await request
             .Context.Grains.Activity(activity)
-            .WaitlistJournal(request.By, beforeEvent, MaxSeatChanges, cancellation);
+            .ListSeatAssignments(request.By, beforeEvent, MaxSeatChanges, cancellation);
         var changed = entries.OrEmpty().Where(it => it.Version == version).Select(it => it.Id).ToArray();
         return changed.Contains(person) ? changed.Except([person]) : [];
     }

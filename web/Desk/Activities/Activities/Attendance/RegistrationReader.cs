@@ -17,7 +17,7 @@ internal static class RegistrationReader
         var allRegistrations = await PaginatedLists.ReadAll<RegistrationView>(
             async (last, limit) =>
             {
-                var page = await activity.Registrations(by, null, last?.Id, limit, cancellation);
+                var page = await activity.ListRegistrations(by, null, last?.Id, limit, cancellation);
                 refusal ??= page.Refusal;
                 return page.Succeeded ? page.Value : [];
             }

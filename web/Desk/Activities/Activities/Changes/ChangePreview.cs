@@ -9,13 +9,13 @@ namespace NetworkBackend.Web.Desk.Activities.Changes;
 /// <param name="TypedReason">The reason that staff have typed so far.</param>
 public sealed record ChangePreview(
     ActivityView Activity,
-    ShapeOutcome DryRunOutcome,
+    ScheduleChangeResult DryRunOutcome,
     AffectedPeople PeopleToNotify,
     string TypedReason
 )
 {
     /// <summary>The participants who would lose their seats.</summary>
-    public ImmutableArray<ShapeConsequence> SeatLosses => [.. DryRunOutcome.Consequences.Where(LosesSeat)];
+    public ImmutableArray<ScheduleChangeConsequence> SeatLosses => [.. DryRunOutcome.Consequences.Where(LosesSeat)];
 
     /// <summary>The same people, as far as the caller may see them just now.</summary>
     public IEnumerable<RegistrationView> VisiblePeopleLosingSeats =>
@@ -37,6 +37,6 @@ public sealed record ChangePreview(
     public IEnumerable<KeyValuePair<RegistrationState, int>> RemainingPeopleCountByState =>
         DryRunOutcome.Consequences.Where(it => !it.HasToChoose && !LosesSeat(it)).CountBy(it => it.State);
 
-    private static bool LosesSeat(ShapeConsequence change) =>
+    private static bool LosesSeat(ScheduleChangeConsequence change) =>
         change is { Was: not RegistrationState.Waitlisted, State: RegistrationState.Waitlisted };
 }

@@ -1,9 +1,9 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Keys;
 using NetworkBackend.Web.Desk.Activities.Editing;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Copies;
@@ -39,12 +39,12 @@ internal static class ActivityRepetition
         var owner = OrganisationId.TryFrom(request.ReadText("hos"), out var chosenOrganisation)
             ? chosenOrganisation
             : request.Organisation;
-        ActivityAgain again = new(
+        ActivityCopyRequest again = new(
             new Moment(null, day.ToDateTime(TimeOnly.FromDateTime(NorwegianDates.ToLocal(before)))),
             null,
             owner
         );
-        var plan = await grains.Activity(activity.Id).PlanCopy(request.By, again, cancellation);
+        var plan = await grains.Activity(activity.Id).PreviewCopy(request.By, again, cancellation);
         if (!plan.Succeeded)
         {
             return await refused(request.WithError(plan.Refusal));

@@ -3,7 +3,7 @@ using NetworkBackend.Offerings;
 using NetworkBackend.Web.Desk.Activities.Locations;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Copies;
@@ -31,7 +31,7 @@ internal static class OfferingDateActivity
         }
 
         var midnight = NorwegianDates.StartOfDay(day.ToDateTime(default));
-        var days = await grains.OfferingQueries.DaysOf(
+        var days = await grains.OfferingQueries.ListWithDates(
             request.By,
             request.Organisation,
             midnight,

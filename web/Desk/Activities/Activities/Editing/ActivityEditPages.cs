@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
+using NetworkBackend.Minutes;
 using NetworkBackend.Networks;
-using NetworkBackend.Proceedings;
 using NetworkBackend.Web.Desk.Activities.Copies;
 using NetworkBackend.Web.Desk.Activities.Locations;
 using NetworkBackend.Web.Desk.Activities.Organisers;
@@ -11,7 +11,7 @@ using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Versions;
@@ -115,14 +115,14 @@ internal sealed class ActivityEditPages(
 
     /// <summary>An empty form, or one for a date of an offering that needs seats.</summary>
     private async Task<DeskResponse> ShowNew(DeskRequest request, CancellationToken cancellation) =>
-        request.Context.IsMember && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty
+        request.Context.IsMember && (await grains.NetworkQueries.ListOpenForNews(request.Organisation, cancellation)).IsEmpty
             ? await renderer.RenderDeskPage<NoOpenNetworkPage>(request.Context)
             : await Show(await OfferingDateActivity.PrefillForm(grains, request, cancellation), cancellation);
 
     private async Task<DeskResponse> ShowUnclearActivities(DeskRequest request, CancellationToken cancellation) =>
         await renderer.RenderDeskPage<UnclearPage>(
             request.Context,
-            await grains.AgendaQueries.Unclear(request.By, request.Organisation, cancellation)
+            await grains.AgendaQueries.ListUnclearItems(request.By, request.Organisation, cancellation)
         );
 
     private async Task<ActivityFormModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
@@ -130,7 +130,7 @@ internal sealed class ActivityEditPages(
         var activity = await FindOwnActivity(request, cancellation);
         var storedNetworks = activity is null ? null : new[] { activity.Profile.Network }.OfType<NetworkId>();
         var open = activity is null
-            ? await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)
+            ? await grains.NetworkQueries.ListOpenForNews(request.Organisation, cancellation)
             : await grains.Activity(activity.Id).ListAvailableNetworks(request.By, cancellation);
         var networks = await NetworkChoice.LoadFromAllowedNetworks(request, open, storedNetworks, cancellation);
         if (activity is null && request.RouteValues.ContainsKey("id"))
@@ -145,7 +145,7 @@ internal sealed class ActivityEditPages(
         );
         var occurrences = activity is null
             ? []
-            : (await grains.AgendaQueries.OfActivity(activity.Id, cancellation)).OrEmpty();
+            : (await grains.AgendaQueries.ListActivityOccurrences(activity.Id, cancellation)).OrEmpty();
         var picture = await PictureUploads.LoadFields(request.Context, activity?.Profile.Picture, cancellation);
         var form = ActivityForm.Build(submittedRequest, activity, networks).AddFields(picture);
         var isCourse =
@@ -198,7 +198,7 @@ internal sealed class ActivityEditPages(
             ),
             _ => request.Context.Words.UnknownButton,
         };
-        await grains.Mailer.LookNow(cancellation);
+        await grains.Mailer.SendQueuedMail(cancellation);
         var message = request.PressedButton switch
         {
             ActivityButtons.Open => ActivityMessages.SignUpOpened,
@@ -215,7 +215,7 @@ internal sealed class ActivityEditPages(
         CancellationToken cancellation
     )
     {
-        var occurrences = (await grains.AgendaQueries.OfActivity(id, cancellation)).OrEmpty();
+        var occurrences = (await grains.AgendaQueries.ListActivityOccurrences(id, cancellation)).OrEmpty();
         var house = occurrences.LastOrDefault()?.Place.House;
         return await HostQuestion.RenderQuestionIfNeeded(renderer, request, house, request.Context.Links.Activity(id));
     }

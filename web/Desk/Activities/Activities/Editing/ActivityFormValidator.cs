@@ -6,7 +6,7 @@ using NetworkBackend.Web.Desk.Activities.Locations;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities.Editing;
@@ -64,7 +64,7 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm submitted)
             return PlaceDoubt.None;
         }
 
-        return await Request.Context.Grains.AgendaQueries.CheckPlace(location, submitted.Profile.Place, cancellation);
+        return await Request.Context.Grains.AgendaQueries.GetPlaceWarning(location, submitted.Profile.Place, cancellation);
     }
 
     /// <summary>What staff have to correct, in the order of the form; empty for nothing.</summary>

@@ -3,7 +3,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;

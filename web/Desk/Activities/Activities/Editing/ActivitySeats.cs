@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Editing;

@@ -56,7 +56,7 @@ internal sealed class ActivityVersions(IGrainFactory grains) : IVersionedTextKin
         };
 
         Task<Outcome<ImmutableArray<ActivityVersion>>> Versions(long before, int limit) =>
-            grains.VersionQueries.OfActivity(request.By, id, before, limit, cancellation);
+            grains.VersionQueries.ListActivityVersions(request.By, id, before, limit, cancellation);
 
         ActivityChange Back(ActivityVersion earlier) =>
             new(

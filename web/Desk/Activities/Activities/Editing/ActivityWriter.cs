@@ -122,7 +122,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
 
         return await saved.Then(it => RedirectAfterSaving(request, it, cancellation));
 
-        async Task<DeskResponse> Ask(ShapeOutcome outcome)
+        async Task<DeskResponse> Ask(ScheduleChangeResult outcome)
         {
             var people = await AffectedPeople.Load(request, activity, outcome.Affected, cancellation);
             var unanswered = PendingStep.WithoutPreviewAnswers(request);

@@ -4,9 +4,10 @@ using NetworkBackend.Pictures;
 using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Activities.Locations;
 using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.CrisisHelp;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Editing;
@@ -136,9 +137,9 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
         return CourseDates.RepeatOnDates(once, Request);
     }
 
-    public (ActivityChange Change, ShapeChange Shape) ToActivityAndShapeChanges(ActivityView storedActivity)
+    public (ActivityChange Change, ScheduleChange Shape) ToActivityAndShapeChanges(ActivityView storedActivity)
     {
-        ShapeChange shape = new(
+        ScheduleChange shape = new(
             RequestedShape,
             Physical: null,
             Digital: null,

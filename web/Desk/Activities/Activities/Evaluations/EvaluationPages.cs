@@ -110,7 +110,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
             }
             else
             {
-                var redacted = await evaluation.Redact(
+                var redacted = await evaluation.RedactAnswers(
                     request.CreateCommand(),
                     request.ReadText("hva"),
                     request.Context.Words.ErasedByCentre,
@@ -125,7 +125,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
                 : await RenderOrganiserPage(request.WithError(refusal), activity, [], cancellation);
         }
 
-        var codes = await evaluation.HandOutCodes(
+        var codes = await evaluation.OpenAndCreateCodes(
             request.CreateCommand(),
             Math.Clamp(request.ReadNumber("antall") ?? 1, 1, MaxSlips),
             cancellation
@@ -179,7 +179,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
         var link = request.ReadLine("lenke", 100);
         var answered = await grains
             .Evaluation(activity.Id)
-            .Answer(
+            .SubmitAnswers(
                 request.CreateCommand() with
                 {
                     By = link.Length > 0 ? PrivateLink.Of(link) : Caller.Public,
@@ -195,7 +195,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
 
     private async Task<DeskResponse> DownloadReport(DeskRequest request, CancellationToken cancellation) =>
         request.RouteId<ActivityId>() is { } id
-        && (await grains.Proceedings(id).Report(request.By, ActivityFileFormat.Docx, cancellation)).Value is { } file
+        && (await grains.Minutes(id).GetReportFile(request.By, ActivityFileFormat.Docx, cancellation)).Value is { } file
             ? DeskResponse.WordDocument(file.Content)
             : DeskResponse.Redirect(request.Context.Links.Activities);
 
@@ -218,7 +218,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
     {
         var askedEvaluation = (await grains.Evaluation(activity.Id).Get(request.By, cancellation)).Value;
         var results = askedEvaluation is { IsClosed: true }
-            ? (await grains.Evaluation(activity.Id).Results(request.By, cancellation)).Value
+            ? (await grains.Evaluation(activity.Id).GetResults(request.By, cancellation)).Value
             : null;
         return await renderer.RenderDeskPage<EvaluationCodesPage>(
             request.Context,

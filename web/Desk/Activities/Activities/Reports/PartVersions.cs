@@ -16,22 +16,22 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
     /// <summary>Finds a text. For the organisers' editors.</summary>
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
-        var part = ProceedingsPages.ParsePartIdFromUrl(request.RouteValues["del"]);
+        var part = MinutesPages.ParsePartIdFromUrl(request.RouteValues["del"]);
         var words = request.Context.Words;
         if (
             request.RouteId<ActivityId>() is not { } id
-            || (await grains.Activity(id).GetStatusForCaller(request.By, cancellation)).Value
+            || (await grains.Activity(id).GetAccess(request.By, cancellation)).Value
                 is not { NotArranging: null } standing
-            || (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value?.Part is not { } current
+            || (await grains.Minutes(id).GetPart(request.By, part, null, cancellation)).Value?.Part is not { } current
         )
         {
             return null;
         }
 
-        var proceedings = grains.Proceedings(id);
+        var proceedings = grains.Minutes(id);
         return new(
             current.Title,
-            request.Context.Links.Activity(id).GroupNotes(ProceedingsPages.FormatPartIdForUrl(part)),
+            request.Context.Links.Activity(id).GroupNotes(MinutesPages.FormatPartIdForUrl(part)),
             current.Version
         )
         {
@@ -40,7 +40,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
             ListVersionsBefore = async (before, limit) =>
             {
                 var last = (int)Math.Min(before - 1, current.Version);
-                var versions = await proceedings.Versions(
+                var versions = await proceedings.ListPartVersions(
                     request.By,
                     part,
                     Math.Max(0, last - limit),
@@ -57,7 +57,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
                     ));
             },
             ReadVersion = async number =>
-                (await proceedings.Get(request.By, part, (int)number, cancellation)).Value is not { } earlier
+                (await proceedings.GetPart(request.By, part, (int)number, cancellation)).Value is not { } earlier
                     ? null
                     : new(
                         [
@@ -66,7 +66,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
                         ],
                         async (command, expected) =>
                         {
-                            var written = await proceedings.Write(
+                            var written = await proceedings.WritePart(
                                 command,
                                 part,
                                 (int)expected,

@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -41,8 +41,8 @@ internal static class ReportForm
     )
     {
         var words = request.Context.Words;
-        var proceedings = request.Context.Grains.Proceedings(activity.Id);
-        var minutes = (await proceedings.Get(request.By, PartId.Minutes, version: null, cancellation)).Value;
+        var proceedings = request.Context.Grains.Minutes(activity.Id);
+        var minutes = (await proceedings.GetPart(request.By, PartId.Minutes, version: null, cancellation)).Value;
         var isPublic = activity.State == ActivityState.Reported;
         var publishes = !isPublic && request.PressedButton == ActivityButtons.PublishReport;
         Form<PartText> form = new(new PartText(minutes?.Part.Title ?? words.Minutes, minutes?.Text ?? ""))
@@ -52,7 +52,7 @@ internal static class ReportForm
             VersionHistoryKey = new(
                 PartVersions.Name,
                 activity.Id.Value,
-                ProceedingsPages.FormatPartIdForUrl(PartId.Minutes)
+                MinutesPages.FormatPartIdForUrl(PartId.Minutes)
             ),
             IsPublic = isPublic,
             IsPublishRequest = it => it.PressedButton == ActivityButtons.PublishReport,
@@ -80,7 +80,7 @@ internal static class ReportForm
     /// <summary>Changes whenever somebody saves group work, which is published with the report.</summary>
     public static async Task<string> ReadGroupWorkDigest(DeskContext at, ActivityId id, CancellationToken cancellation)
     {
-        var parts = await at.Grains.Proceedings(id).GroupWork(at.By, cancellation);
+        var parts = await at.Grains.Minutes(id).ListGroupWork(at.By, cancellation);
         var versions = parts.OrEmpty().Select(it => $"{it.Id}:{it.Version}");
         return Digests.ShortHash(string.Join(' ', versions), length: 16);
     }
@@ -92,14 +92,14 @@ internal static class ReportForm
         CancellationToken cancellation
     )
     {
-        var parts = await request.Context.Grains.Proceedings(id).ReadGroupWork(request.By, cancellation);
+        var parts = await request.Context.Grains.Minutes(id).ReadGroupWork(request.By, cancellation);
         var links = request.Context.Links.Activity(id);
         return
         [
             .. parts.Select(it => new PublicText(
                 $"{it.Part.Title}\n\n{it.Text}",
                 it.Part.Title,
-                links.GroupNotes(ProceedingsPages.FormatPartIdForUrl(it.Part.Id))
+                links.GroupNotes(MinutesPages.FormatPartIdForUrl(it.Part.Id))
             )),
         ];
     }

@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Proceedings;
+using NetworkBackend.Minutes;
 using NetworkBackend.Web.Desk.Activities.Editing;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -55,7 +55,7 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
             ? await SaveReport(request, activity) ?? await SaveMinutes(edit, model, cancellation)
             : await SaveMinutes(edit, model, cancellation) ?? await SaveReport(request, activity);
         var links = request.Context.Links.Activity(activity.Id);
-        var page = model is ProceedingsFormModel ? links.Minutes : links.Path;
+        var page = model is MinutesFormModel ? links.Minutes : links.Path;
         if (refusal?.Code == CountBelowTicks && !isRunningDraft)
         {
             // The minutes are saved, so the old form would conflict with them.
@@ -67,7 +67,7 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
             return refusal;
         }
 
-        await grains.Mailer.LookNow(cancellation);
+        await grains.Mailer.SendQueuedMail(cancellation);
         return DeskResponse.Redirect(page, SuccessMessageFor(request, activity));
     }
 
@@ -111,8 +111,8 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
 
         var text = ReportForm.ReadText(model.Form, request);
         var written = await grains
-            .Proceedings(model.Activity.Id)
-            .Write(request.CreateCommand(), PartId.Minutes, (int)edit.ExpectedVersion, text, cancellation);
+            .Minutes(model.Activity.Id)
+            .WritePart(request.CreateCommand(), PartId.Minutes, (int)edit.ExpectedVersion, text, cancellation);
         return written.Refusal;
     }
 

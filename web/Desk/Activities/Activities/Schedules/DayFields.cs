@@ -3,7 +3,7 @@ using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Editing;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Schedules;
@@ -117,7 +117,7 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     }
 
     /// <summary>Adds the new times. An end that only follows the start is left to the grain.</summary>
-    public ShapeChange ApplyNewTimesToChange(ShapeChange shape)
+    public ScheduleChange ApplyNewTimesToChange(ScheduleChange shape)
     {
         if (CourseDayFields is not null)
         {

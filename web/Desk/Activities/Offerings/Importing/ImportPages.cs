@@ -64,7 +64,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         var entries = list.EntriesToSave();
         var refusals = await grains
             .OfferingImport(request.Organisation)
-            .Import(request.CreateCommand(), entries, cancellation);
+            .ImportOfferings(request.CreateCommand(), entries, cancellation);
         var problems = DescribeRefusals(request, list, entries.Zip(refusals));
         if (problems.Length == 0 && !list.HasQuestions)
         {

@@ -38,7 +38,7 @@ internal sealed class ListLines(
     {
         ListMatch[] existing = [.. matches.Where(it => it.ItemId is not null)];
         ImmutableArray<ListEntry> entries = [.. existing.Select(ToEntry)];
-        var comparisons = await import.Compare(request.By, entries, cancellation);
+        var comparisons = await import.PreviewImport(request.By, entries, cancellation);
         return
         [
             .. matches.Where(it => it.Question is not null).Select(DescribeQuestion),
@@ -56,7 +56,7 @@ internal sealed class ListLines(
     {
         WantedOffering ended = new() { State = WantedState.Ended };
         ImmutableArray<ListEntry> entries = [.. groups.Select(it => new ListEntry(it.Id.Value, ended, Activity: null))];
-        var comparisons = await import.Compare(request.By, entries, cancellation);
+        var comparisons = await import.PreviewImport(request.By, entries, cancellation);
         return groups.Zip(entries, comparisons).Select(it => DescribeEnding(it.First, it.Second, it.Third));
     }
 

@@ -8,7 +8,7 @@ using NetworkBackend.Lists.Tables;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings.Previews;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Offerings.Importing;
@@ -95,7 +95,7 @@ internal sealed class ListReading(IGrainFactory grains, DeskRequest request)
         // Corrections, choices and ticks are by row number: those of another text would go to other rows.
         var isSameText = !request.HasField("lest") || request.ReadText("lest") == list.SourceTextDigest;
         var now = request.Context.Site.Now;
-        var centre = (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile;
+        var centre = (await grains.CentreQueries.GetForDisplay(request.Organisation, cancellation))?.Profile;
         var offerings = (await LoadOfferings(days: 0, cancellation)).Offerings;
         var activities = await LoadActivities(cancellation);
         var knownPlaces = KnownPlaces.Of(request.Organisation, centre?.Contact?.Address, offerings, activities);
@@ -187,7 +187,7 @@ internal sealed class ListReading(IGrainFactory grains, DeskRequest request)
     }
 
     private Task<OfferingDays> LoadOfferings(int days, CancellationToken cancellation) =>
-        grains.OfferingQueries.DaysOf(
+        grains.OfferingQueries.ListWithDates(
             request.By,
             request.Organisation,
             NorwegianDates.StartOfDay(Today.ToDateTime(TimeOnly.MinValue)),

@@ -1,5 +1,5 @@
 using NetworkBackend.Lists.Rows;
-using NetworkBackend.OpenDoors;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Web.Desk.Offerings.Importing;
@@ -19,8 +19,8 @@ internal static class ListedTowns
         CancellationToken cancellation
     )
     {
-        Task<DoorsFromPlace?> Ask(string text) => grains.DoorQueries.Near(text, request.Context.Site.Now, cancellation);
-        int? Distance(DoorsFromPlace? from) =>
+        Task<OpeningStatusesNearPlace?> Ask(string text) => grains.OpeningHoursQueries.ListNearPlace(text, request.Context.Site.Now, cancellation);
+        int? Distance(OpeningStatusesNearPlace? from) =>
             from?.Doors.FirstOrDefault(it => it.Centre == request.Organisation)?.Distance;
 
         Dictionary<string, KnownTown> towns = new(StringComparer.OrdinalIgnoreCase);

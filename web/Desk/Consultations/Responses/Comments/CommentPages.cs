@@ -69,7 +69,7 @@ internal sealed class CommentPages(IGrainFactory grains, JointTextPage page) : I
             return false;
         }
 
-        var later = await grain.Comments(request.By, comment.Section, lastSeen, int.MaxValue, cancellation);
+        var later = await grain.ListComments(request.By, comment.Section, lastSeen, int.MaxValue, cancellation);
         return later.Succeeded
             && later.Value.Any(it => it.Thread == comment.Thread && it.Organisation != request.Organisation);
     }

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
-using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -167,7 +167,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         {
             parts[jointText.Id] = await grains
                 .Consultation(jointText.Id)
-                .FindPartsWithWords(request.By, words, cancellation);
+                .ListPartsWithWords(request.By, words, cancellation);
         }
 
         ConsultationListModel list = new([.. consultations], OtherOpenConsultations: [])
@@ -202,7 +202,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
             return request.RouteValues.ContainsKey("id") ? null : model;
         }
 
-        var text = (await grains.Consultation(consultation.Id).Response(request.By, cancellation)).Value;
+        var text = (await grains.Consultation(consultation.Id).GetResponse(request.By, cancellation)).Value;
         return model with
         {
             EditsInvalidateVerdicts = text is not null && text.Verdicts.Any(it => it.HasAnswered),
@@ -247,7 +247,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         if (
             model.Consultation is null
             && request.PressedButton != ResponseButtons.AddAnyway
-            && await grains.ConsultationQueries.Same(request.ReadUrl("adresse"), profile.Reference, cancellation)
+            && await grains.ConsultationQueries.ListDuplicates(request.ReadUrl("adresse"), profile.Reference, cancellation)
                 is { IsEmpty: false } same
         )
         {
@@ -286,7 +286,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
             NotesDue = notesDue,
         };
         var saved = model.Consultation is not null
-            ? await grain.Change(request.CreateCommand(), edit.ExpectedVersion, change, cancellation)
+            ? await grain.Edit(request.CreateCommand(), edit.ExpectedVersion, change, cancellation)
             : await grain.Create(request.CreateCommand(), added, cancellation);
         return saved.Select(it =>
             DeskResponse.Redirect(request.Context.Links.Response(it.Id), ResponseMessages.DetailsSaved)
@@ -306,7 +306,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
             : Selection.All;
         return PaginatedLists.ReadAll<ConsultationView>(
             (last, limit) =>
-                grains.ConsultationQueries.Select(
+                grains.ConsultationQueries.ListBySelection(
                     request.By,
                     state,
                     selection,

@@ -1,7 +1,7 @@
-using NetworkBackend.Calendars;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 

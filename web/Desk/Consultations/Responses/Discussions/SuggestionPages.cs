@@ -142,7 +142,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
             return acceptance;
         }
 
-        var section = await grain.SectionAtVersion(
+        var section = await grain.GetSectionAtVersion(
             request.By,
             request.ReadNumber("del") ?? 0,
             version ?? 0,
@@ -174,7 +174,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
             return null;
         }
 
-        var stored = await grain.Section(request.By, request.ReadNumber("del") ?? 0, cancellation);
+        var stored = await grain.GetSection(request.By, request.ReadNumber("del") ?? 0, cancellation);
         return await questions.AskAboutLinks(request, reworded, stored.Value?.Text, cancellation);
     }
 
@@ -185,8 +185,8 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
         CancellationToken cancellation
     )
     {
-        var shown = (await grain.Amendment(request.By, acceptance.Amendment, cancellation)).Value;
-        var section = (await grain.Section(request.By, shown?.Amendment.Section ?? 0, cancellation)).Value?.Section;
+        var shown = (await grain.GetAmendment(request.By, acceptance.Amendment, cancellation)).Value;
+        var section = (await grain.GetSection(request.By, shown?.Amendment.Section ?? 0, cancellation)).Value?.Section;
         if (shown is null || section is null)
         {
             return null;

@@ -33,7 +33,7 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
     )
     {
         var grain = grains.Consultation(id);
-        var parts = await grain.FindPartsWithWords(request.By, words: "", cancellation);
+        var parts = await grain.ListPartsWithWords(request.By, words: "", cancellation);
         var chosenPart = parts.FirstOrDefault(it => FormValueOf(it) == request.ReadText("hva"));
         if (request.PressedButton != DeskButtons.Erase || chosenPart?.Erasure is not { } erasure)
         {
@@ -66,7 +66,7 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
     {
         if (redaction.Version > 1)
         {
-            var earlier = await grain.Redact(
+            var earlier = await grain.RedactResponse(
                 request.CreateCommand("earlier"),
                 redaction with
                 {
@@ -82,6 +82,6 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
             }
         }
 
-        return (await grain.Redact(request.CreateCommand(), redaction, cancellation)).Refusal;
+        return (await grain.RedactResponse(request.CreateCommand(), redaction, cancellation)).Refusal;
     }
 }

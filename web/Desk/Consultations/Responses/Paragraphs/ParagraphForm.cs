@@ -1,7 +1,8 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Formats.Diff;
+using NetworkBackend.Formats.Diff.Merging;
+using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html;
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Shared.Texts.Merging;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Responses.Outlines;
 using NetworkBackend.Web.Desk.Versions;
@@ -128,7 +129,7 @@ public sealed record ParagraphForm(
             return offset is null ? null : new(currentKey, current, current, offset);
         }
 
-        var read = await grain.SectionAtVersion(request.By, key.Section, key.Version, cancellation);
+        var read = await grain.GetSectionAtVersion(request.By, key.Section, key.Version, cancellation);
         if (read.Value is not { Text.Length: > 0 } version)
         {
             return null;
@@ -160,13 +161,13 @@ public sealed record ParagraphForm(
     private async Task<string?> FindOwnCorrection(Caller by, IConsultationGrain grain, CancellationToken cancellation)
     {
         var laterCount = Current.Section.Version - Key.Version;
-        var later = await grain.SectionVersions(by, Key.Section, after: Key.Version, laterCount, cancellation);
+        var later = await grain.ListSectionVersions(by, Key.Section, after: Key.Version, laterCount, cancellation);
         var own = later.OrEmpty().TakeWhile(it => IsWrittenBy(by, it));
 
         string? corrected = null;
         foreach (var version in own)
         {
-            var section = await grain.SectionAtVersion(by, Key.Section, version.Number, cancellation);
+            var section = await grain.GetSectionAtVersion(by, Key.Section, version.Number, cancellation);
             if (!section.Succeeded || Paragraph.FindReplacementIn(section.Value.Text) is null)
             {
                 break;

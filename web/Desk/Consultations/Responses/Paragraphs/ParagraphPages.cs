@@ -105,7 +105,7 @@ internal sealed class ParagraphPages(IGrainFactory grains, JointTextPage page, S
         CancellationToken cancellation
     )
     {
-        var response = await grains.Consultation(id).Response(request.By, cancellation);
+        var response = await grains.Consultation(id).GetResponse(request.By, cancellation);
         var isChanged = saved.Section.Hash != form.Current.Section.Hash;
         var endsAnswers = isChanged && response.Value is { IsAsking: true };
         var parts = new DiscussedSection(saved.Section, saved.Text).Paragraphs.Parts;
@@ -119,7 +119,7 @@ internal sealed class ParagraphPages(IGrainFactory grains, JointTextPage page, S
     private async Task<ParagraphForm?> LoadForm(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
         var grain = grains.Consultation(id);
-        var section = await grain.Section(request.By, request.RouteNumber("del") ?? 0, cancellation);
+        var section = await grain.GetSection(request.By, request.RouteNumber("del") ?? 0, cancellation);
         if (!section.Succeeded)
         {
             return null;

@@ -15,7 +15,7 @@ internal sealed class LetterLinks(IGrainFactory grains)
         }
 
         var grain = grains.Consultation(id);
-        var response = await grain.Response(request.By, cancellation);
+        var response = await grain.GetResponse(request.By, cancellation);
         if (!response.Succeeded)
         {
             return null;
@@ -25,7 +25,7 @@ internal sealed class LetterLinks(IGrainFactory grains)
         List<PublicText> texts = [];
         foreach (var section in response.Value.Sections)
         {
-            var stored = await grain.Section(request.By, section.Number, cancellation);
+            var stored = await grain.GetSection(request.By, section.Number, cancellation);
             texts.Add(new(stored.Value?.Text ?? "", section.Title, links.Section(section.Number)));
         }
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Formats.Diff.Merging;
 
 namespace NetworkBackend.Web.Desk.Responses.Sections;
 

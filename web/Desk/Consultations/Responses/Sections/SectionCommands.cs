@@ -119,7 +119,7 @@ internal sealed class SectionCommands(IGrainFactory grains, FindingQuestions que
             return false;
         }
 
-        var response = await grain.Response(request.By, cancellation);
+        var response = await grain.GetResponse(request.By, cancellation);
         return response.Succeeded && !FindPartiesToAskAgain(response.Value).IsEmpty;
     }
 

@@ -164,7 +164,7 @@ internal sealed class SectionPages(
                 : (ResponsePart.Section, model.SectionNumber);
         var erased = await grains
             .Consultation(model.Consultation.Id)
-            .Redact(
+            .RedactResponse(
                 request.CreateCommand(),
                 new ResponseRedaction(part, number, Version: null, Centre: null, request.Context.Words.ErasedByCentre),
                 cancellation
@@ -236,13 +236,13 @@ internal sealed class SectionPages(
     {
         var grain = grains.Consultation(id);
         var consultation = await grain.Get(request.By, cancellation);
-        var response = await grain.Response(request.By, cancellation);
+        var response = await grain.GetResponse(request.By, cancellation);
         if (!consultation.Succeeded || !response.Succeeded)
         {
             return null;
         }
 
-        var section = (await grain.Section(request.By, number, cancellation)).Value;
+        var section = (await grain.GetSection(request.By, number, cancellation)).Value;
         if (section is null)
         {
             return number == response.Value.Sections.Length + response.Value.Deleted.Length + 1
@@ -251,7 +251,7 @@ internal sealed class SectionPages(
         }
 
         var writing = response.Value.WritableSections.Contains(number)
-            ? await grains.SectionWriters(id, number).Come(request.Organisation, request.By.Key, cancellation)
+            ? await grains.SectionWriters(id, number).RegisterEditor(request.Organisation, request.By.Key, cancellation)
             : [];
         var waiting = request.Context.MayEdit
             ? (await grain.ListNextStepsForParty(request.By, request.Organisation, cancellation)).Value

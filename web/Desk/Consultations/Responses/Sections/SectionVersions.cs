@@ -25,7 +25,7 @@ internal sealed class SectionVersions(IGrainFactory grains) : IVersionedTextKind
         }
 
         var consultation = grains.Consultation(id);
-        var response = (await consultation.Response(request.By, cancellation)).Value;
+        var response = (await consultation.GetResponse(request.By, cancellation)).Value;
         if (response?.Sections.Concat(response.Deleted).FirstOrDefault(one => one.Number == number) is not { } section)
         {
             return null;
@@ -43,7 +43,7 @@ internal sealed class SectionVersions(IGrainFactory grains) : IVersionedTextKind
             ListVersionsBefore = async (before, limit) =>
             {
                 var last = (int)Math.Min(before - 1, section.Version);
-                var versions = await consultation.SectionVersions(
+                var versions = await consultation.ListSectionVersions(
                     request.By,
                     number,
                     Math.Max(0, last - limit),
@@ -64,7 +64,7 @@ internal sealed class SectionVersions(IGrainFactory grains) : IVersionedTextKind
 
         async Task<EarlierText?> Read(long version)
         {
-            var found = await consultation.SectionAtVersion(request.By, number, (int)version, cancellation);
+            var found = await consultation.GetSectionAtVersion(request.By, number, (int)version, cancellation);
             if (found.Value is not { } earlier || IsErased(earlier))
             {
                 return null;

@@ -1,5 +1,5 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Exports;
+using NetworkBackend.Formats.DocumentWriters;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 
@@ -23,14 +23,14 @@ internal static class WorkingCopy
         CancellationToken cancellation
     )
     {
-        var response = await grain.Response(request.By, cancellation);
+        var response = await grain.GetResponse(request.By, cancellation);
         if (!response.Succeeded || ChooseSection(request, response.Value) is not { } number)
         {
             return null;
         }
 
         var consultation = await grain.Get(request.By, cancellation);
-        var section = await grain.Section(request.By, number, cancellation);
+        var section = await grain.GetSection(request.By, number, cancellation);
         if (!consultation.Succeeded || !section.Succeeded)
         {
             return null;

@@ -1,0 +1,121 @@
+using NetworkBackend.Agendas;
+
+namespace NetworkBackend.ExternalCalendars;
+
+/// <summary>What became of a link in a poll.</summary>
+/// <param name="Link">The link afterwards; null if its item is released.</param>
+/// <param name="Proposal">Its row in the preview; null for none.</param>
+internal sealed record FollowedLink(string Item, CalendarLink? Link, CalendarProposal? Proposal);
+
+/// <summary>Makes the changes that need no answer from staff, and finds those that do.</summary>
+internal sealed class CalendarFollower(CalendarSender sender, CalendarContents contents)
+{
+    private static readonly ProgrammeComparison noDifference = new(Differences: [], HasSignUps: false);
+
+    public async Task<List<FollowedLink>> FollowAll(IEnumerable<CalendarLink> links)
+    {
+        List<FollowedLink> followed = [];
+        foreach (var link in links)
+        {
+            followed.Add(await Follow(link));
+        }
+
+        return followed;
+    }
+
+    /// <summary>Returns the new activity's link; null if it was refused, so that staff are asked.</summary>
+    public async Task<CalendarLink?> Add(AddedDate date)
+    {
+        if (await sender.Get(date.Model) is not { Activity: { } model })
+        {
+            return null;
+        }
+
+        var reading = CalendarSender.WithNewItem(date.Reading);
+        var added = await sender.AddLike(reading, model);
+        return added.Succeeded ? reading.Link : null;
+    }
+
+    /// <summary>Completes the offers for existing items with what a tick would change.</summary>
+    public async Task<List<CalendarProposal>> CompareAll(IEnumerable<CalendarProposal> offers)
+    {
+        List<CalendarProposal> compared = [];
+        foreach (var offer in offers)
+        {
+            var item = offer.Row.Kind == CalendarRowKind.Existing ? await sender.Get(offer.Readings[0].Link) : null;
+            compared.Add(item is null ? offer : offer.ComparedWith(item, await sender.Compare(offer.Readings[0])));
+        }
+
+        return compared;
+    }
+
+    private async Task<FollowedLink> Follow(CalendarLink link)
+    {
+        var reading = LinkReading.Of(link, contents);
+        if (reading.Presence == LinkPresence.Over)
+        {
+            return new(link.Item, link, Proposal: null);
+        }
+
+        if (await sender.Get(link) is not { } item)
+        {
+            return new(link.Item, Link: null, Proposal: null);
+        }
+
+        reading = reading.Observing(item);
+        return reading.Presence == LinkPresence.Present
+            ? await FollowPresent(reading, item)
+            : await FollowAbsent(reading, item);
+    }
+
+    private async Task<FollowedLink> FollowPresent(LinkReading reading, ProgrammeItem item)
+    {
+        var followed = await sender.Follow(reading);
+        if (!followed.Succeeded)
+        {
+            await sender.SetUnconfirmed(reading.Link, isUnconfirmed: true);
+        }
+        else if (followed.Value.Result == ReconcileResult.Changed)
+        {
+            item = await sender.Get(reading.Link) ?? item;
+            reading = reading.Observing(item);
+        }
+
+        var isSettled = followed.Value is { Waiting.IsEmpty: true } && !reading.UnansweredTexts.Any();
+        if (!isSettled)
+        {
+            return await ProposeToStaff(reading, item);
+        }
+
+        var row = reading.Link.Keys.IsEmpty ? null : CalendarProposal.ForLink(reading, item, noDifference);
+        return new(item.Id, reading.Followed().Link, row);
+    }
+
+    /// <summary>Absence cancels nothing. Only an entry that says it is private takes its item along.</summary>
+    private async Task<FollowedLink> FollowAbsent(LinkReading reading, ProgrammeItem item)
+    {
+        var link = reading.Link;
+        if (reading.Presence == LinkPresence.Private)
+        {
+            var comparison = await sender.Compare(reading);
+            var expectsParticipants = comparison.HasSignUps && !link.IsOff && !link.IsOver(contents.Today);
+            if (!expectsParticipants && await sender.Withdraw(link, item))
+            {
+                return new(item.Id, Link: null, Proposal: null);
+            }
+        }
+
+        if (!link.IsKept && !link.IsOff)
+        {
+            await sender.SetUnconfirmed(link, isUnconfirmed: true);
+        }
+
+        return await ProposeToStaff(reading, item);
+    }
+
+    private async Task<FollowedLink> ProposeToStaff(LinkReading reading, ProgrammeItem item)
+    {
+        var comparison = await sender.Compare(reading.Answered(isTicked: true));
+        return new(item.Id, reading.Link, CalendarProposal.ForLink(reading, item, comparison));
+    }
+}

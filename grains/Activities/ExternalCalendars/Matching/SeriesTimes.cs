@@ -1,0 +1,90 @@
+using NetworkBackend.Formats.CalendarReading;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.ExternalCalendars;
+
+/// <summary>A title or a place that only one date of a series has.</summary>
+internal sealed record SeriesDateRemark(DateOnly Day, string Text)
+{
+    public string Digest => CalendarLink.DigestOf($"{Day.DayNumber} {Text}");
+}
+
+/// <summary>Turns the series that an offering follows into its weekly times and the dates that differ. Pure.</summary>
+internal static class SeriesTimes
+{
+    /// <summary>A series that has begun needs its first day only to count every second week.</summary>
+    public static ImmutableArray<WeeklyTime> TimesOf(ImmutableArray<PublishedEntry> series, DateOnly today) =>
+        [
+            .. from entry in series
+            let time = entry.Rhythm!
+            select time.From <= today && time.Every == 1 ? time with { From = null } : time,
+        ];
+
+    public static IEnumerable<SeriesDateRemark> NotesOf(ImmutableArray<PublishedEntry> series, DateOnly today) =>
+        from entry in series
+        from date in entry.Dates
+        where !date.IsCancelled && date.Day >= today
+        let title = date.Title == entry.Title ? null : date.Title
+        let place = date.Place == entry.Place ? null : date.Place
+        where title is not null || place is not null
+        let text = string.Join(" · ", new[] { title, place }.OfType<string>())
+        select new SeriesDateRemark(date.Day, Shorten(text));
+
+    /// <summary>The coming days on which a date is cancelled, moved to or from, or has a published note.</summary>
+    public static ImmutableArray<WeeklyException> ExceptionsOf(
+        ImmutableArray<PublishedEntry> series,
+        ImmutableArray<string> publishedNotes,
+        DateOnly today
+    )
+    {
+        var notes = NotesOf(series, today).Where(it => publishedNotes.Contains(it.Digest)).ToLookup(it => it.Day);
+        var held = series.SelectMany(it => it.Dates).Where(it => !it.IsCancelled).ToLookup(it => it.Day);
+        var changedDays = series.SelectMany(ChangedDaysOf).Where(it => it >= today).ToHashSet();
+        return [.. changedDays.Union(notes.Select(it => it.Key)).Order().Select(ExceptionOn)];
+
+        WeeklyException ExceptionOn(DateOnly day)
+        {
+            var isUsual = !changedDays.Contains(day);
+            var times = held[day].Select(TimeOf).Distinct().OrderBy(it => it.Starts);
+            var note = notes[day].FirstOrDefault()?.Text;
+            return new(day, Until: null, isUsual ? [] : [.. times], AsUsual: isUsual, Reason: note);
+        }
+    }
+
+    /// <summary>One long note must not keep a whole series from being published.</summary>
+    private static string Shorten(string note)
+    {
+        const int MaxLength = WeeklyExceptionLimits.Reason;
+        if (note.Length <= MaxLength)
+        {
+            return note;
+        }
+
+        var end = char.IsLowSurrogate(note[MaxLength - 1]) ? MaxLength - 2 : MaxLength - 1;
+        return $"{note[..end]}…";
+    }
+
+    private static IEnumerable<DateOnly> ChangedDaysOf(PublishedEntry entry)
+    {
+        WeeklyTimes usual = new([entry.Rhythm!], Exceptions: []);
+        foreach (var date in entry.Dates)
+        {
+            var isAsUsual = date.Day == date.UsualDay && usual.UsualTimesOn(date.Day).Contains(PlainTimeOf(date));
+            if (date.IsCancelled || !isAsUsual)
+            {
+                yield return date.UsualDay;
+                yield return date.Day;
+            }
+        }
+    }
+
+    private static TimeOfDay PlainTimeOf(EntryDate date) =>
+        new(TimeOnly.FromDateTime(date.Starts), TimeOnly.FromDateTime(date.Ends));
+
+    /// <summary>A calendar has the day of the end too, so a night is no slip.</summary>
+    private static TimeOfDay TimeOf(EntryDate date)
+    {
+        var time = PlainTimeOf(date);
+        return time with { Overnight = time.LooksLikeSlip };
+    }
+}

@@ -1,8 +1,0 @@
-namespace NetworkBackend.Attention;
-
-/// <summary>The refusals for e-mail settings. Their codes are public and never change.</summary>
-internal static class AttentionRefusals
-{
-    public static Refusal NoAddress { get; } = new(
-        RefusalKind.Invalid, "mail.no_address", "Give one e-mail address for notifications, for example kari@senteret.example.");
-}
