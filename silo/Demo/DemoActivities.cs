@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Deadlines;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Members;
 using NetworkBackend.Minutes;
 using NetworkBackend.Networks;

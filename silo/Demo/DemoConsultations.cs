@@ -2,7 +2,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Deadlines;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Members;
 
 namespace NetworkBackend.Silo.Demo;

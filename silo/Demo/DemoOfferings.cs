@@ -1,6 +1,6 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Weekly;

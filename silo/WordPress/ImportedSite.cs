@@ -4,7 +4,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Formats.FeedParsing.Reading.Markup;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;

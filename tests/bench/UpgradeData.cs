@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;

@@ -86,7 +86,7 @@ internal sealed partial record ActivityPatch : IMergePatch
     /// Why the times, format, place or days change. Everybody can read it. New times or a new format need it if
     /// participants are notified.
     /// </summary>
-    [StringLength(ShapeChangeLimits.Reason, MinimumLength = 1)]
+    [StringLength(ScheduleChangeLimits.Reason, MinimumLength = 1)]
     public string? Reason { get; init; }
 
     /// <summary>The new start. Without <c>ends</c>, an activity that is no course keeps its duration.</summary>

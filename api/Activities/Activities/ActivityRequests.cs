@@ -445,7 +445,7 @@ internal sealed record ShapeRequest
     public Unanswered Unanswered { get; init; } = Unanswered.Keep;
 
     /// <summary>The reason, shown to everybody.</summary>
-    [StringLength(ShapeChangeLimits.Reason, MinimumLength = 1)]
+    [StringLength(ScheduleChangeLimits.Reason, MinimumLength = 1)]
     public required string Reason { get; init; }
 
     /// <summary>The new place. An empty string removes it.</summary>

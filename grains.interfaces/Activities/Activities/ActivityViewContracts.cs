@@ -167,7 +167,7 @@ public sealed partial record ActivityView(
 
     /// <summary>What others have done that the caller's organisation has not noted yet; empty in lists.</summary>
     [Id(45)]
-    public ImmutableArray<Waiting.TaskEvent> UnseenEvents { get; init; } = [];
+    public ImmutableArray<TaskEvent> UnseenEvents { get; init; } = [];
 
     /// <summary>
     /// The time of its last entry in the change log, which also covers its organisers and whether it is full. Only in

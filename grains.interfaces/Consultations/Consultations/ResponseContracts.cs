@@ -1,6 +1,7 @@
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Minutes;
 using NetworkBackend.Persons;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Consultations;
 
@@ -382,7 +383,7 @@ public sealed partial record ResponseView(
 }
 
 /// <summary>A step that a response requires from an organisation.</summary>
-/// <param name="Type">The task: one of <see cref="Waiting.TaskTypes"/>.</param>
+/// <param name="Type">The task: one of <see cref="TaskTypes"/>.</param>
 /// <param name="Until">The deadline.</param>
 /// <param name="Section">The number of the section, if the task is about one.</param>
 /// <param name="By">The organisation that caused it; null if none did.</param>
@@ -404,29 +405,29 @@ public sealed partial record ResponseStep(
 
     /// <summary>What other parties have done that the step tells of, oldest first.</summary>
     [Id(2)]
-    public ImmutableArray<Waiting.TaskEvent> Events { get; init; } = [];
+    public ImmutableArray<TaskEvent> Events { get; init; } = [];
 
     /// <summary>Why the organisation has the step.</summary>
     [Id(3)]
-    public Waiting.TaskOrigin Origin { get; init; }
+    public TaskOrigin Origin { get; init; }
 
-    /// <inheritdoc cref="Waiting.StaffTask.TimesMovedEarlier"/>
+    /// <inheritdoc cref="StaffTask.TimesMovedEarlier"/>
     [Id(4)]
     public int TimesMovedEarlier { get; init; }
 
-    /// <inheritdoc cref="Waiting.StaffTask.TimesAnswered"/>
+    /// <inheritdoc cref="StaffTask.TimesAnswered"/>
     [Id(5)]
     public int TimesAnswered { get; init; }
 
-    /// <inheritdoc cref="Waiting.StaffTask.IsPaused"/>
+    /// <inheritdoc cref="StaffTask.IsPaused"/>
     [Id(6)]
     public bool IsPaused { get; init; }
 
-    /// <inheritdoc cref="Waiting.StaffTask.HasMessage"/>
+    /// <inheritdoc cref="StaffTask.HasMessage"/>
     [Id(7)]
     public bool HasMessage { get; init; }
 
-    /// <inheritdoc cref="Waiting.StaffTask.IsEndOfThread"/>
+    /// <inheritdoc cref="StaffTask.IsEndOfThread"/>
     [Id(8)]
     public bool IsEndOfThread { get; init; }
 }

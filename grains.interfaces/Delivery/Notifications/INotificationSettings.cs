@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Notifications;
 
@@ -11,7 +12,7 @@ public interface INotificationSettings : IGrainWithStringKey
     /// <summary>Marks tasks as seen by the caller, and returns those that are new to them.</summary>
     /// <param name="by">The caller. Nothing is stored for a caller that is not a person.</param>
     /// <param name="organisation">The organisation that the tasks belong to.</param>
-    /// <param name="things">All open tasks, by <see cref="Waiting.StaffTask.Name"/>.</param>
+    /// <param name="things">All open tasks, by <see cref="StaffTask.Name"/>.</param>
     [Alias("see")]
     Task<ImmutableArray<string>> MarkTasksAsSeen(
         Caller by,

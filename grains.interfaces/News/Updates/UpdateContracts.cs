@@ -104,7 +104,7 @@ public sealed partial record UpdateView(
 
     /// <summary>What each of <see cref="Answered"/> has answered, oldest first.</summary>
     [Id(40)]
-    public ImmutableArray<Waiting.TaskEvent> UnreadAnswers { get; init; } = [];
+    public ImmutableArray<TaskEvent> UnreadAnswers { get; init; } = [];
 
     /// <summary>The networks that coordinators removed from it. Only for its owner.</summary>
     [Id(3)]

@@ -110,7 +110,7 @@ public interface IPersonGrain : IGrainWithStringKey
 
     /// <summary>
     /// Makes a pending address the person's sign-in address at the caller's organisation, and ends the earlier one.
-    /// <see cref="Attention.ISignInAddresses.ConfirmAddress"/> calls this after it has checked the mailed code. Idempotent.
+    /// <see cref="Notifications.ISignInAddresses.ConfirmAddress"/> calls this after it has checked the mailed code. Idempotent.
     /// </summary>
     [Alias("confirm-sign-in-address")]
     Task<Outcome<PersonView>> ConfirmSignInAddress(

@@ -95,8 +95,6 @@ internal sealed partial class ActivityGrain(
         return Committed.StatusForCaller(by, ownRegistrations, Clock.Now());
     }
 
-    public Task<bool> DispatchOutbox(CancellationToken cancellation) => Outbox.DispatchAll(Deliver, cancellation);
-
     protected override async Task RecordDueEvents(CancellationToken cancellation)
     {
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
@@ -219,7 +217,7 @@ internal sealed partial class ActivityGrain(
         return outcome.Succeeded ? Outbox.DispatchAndWaitBriefly(Deliver, cancellation) : Task.CompletedTask;
     }
 
-    private Task Deliver(long version, string message) => outbox.Deliver(Id, Journal, version, message);
+    protected override Task Deliver(long version, string message) => outbox.Deliver(Id, Journal, version, message);
 
     /// <summary>The text of the reason for the last format or schedule change.</summary>
     private async Task<string?> LoadReasonText(Activity activity, CancellationToken cancellation)

@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Offerings;
 using Orleans.Concurrency;
 

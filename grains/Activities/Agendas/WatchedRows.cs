@@ -1,6 +1,6 @@
 using System.Text.Json;
 using NetworkBackend.Activities;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Agendas;

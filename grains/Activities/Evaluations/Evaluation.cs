@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Ids;
 
 namespace NetworkBackend.Evaluations;

@@ -55,7 +55,7 @@ internal sealed class ExternalCalendarGrain(
 
         var stopped = await Record(
             command,
-            it => it.Stop() with { ExtraStatements = [CalendarPolls.EraseAddress(Centre, clock.Now())] },
+            it => it.Stop() with { Statements = [CalendarPolls.EraseAddress(Centre, clock.Now())] },
             CancellationToken.None
         );
         await ReleaseAllIfStopped();

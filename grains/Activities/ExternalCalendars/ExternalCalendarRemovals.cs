@@ -26,10 +26,10 @@ internal sealed class ExternalCalendarRemovals : IRemovals<ExternalCalendar, Ext
         OrganisationId centre = new(context.ResourceId);
         if (removal.ActionCode == Stopped)
         {
-            return state.Stop() with { ExtraStatements = [CalendarPolls.EraseAddress(centre, context.Now)] };
+            return state.Stop() with { Statements = [CalendarPolls.EraseAddress(centre, context.Now)] };
         }
 
         // The new address is lost, so staff get a task to paste it again.
-        return new(Events: [], Refusal: null) { ExtraStatements = [CalendarPolls.MarkAddressAsLost(centre)] };
+        return new(Events: [], Refusal: null) { Statements = [CalendarPolls.MarkAddressAsLost(centre)] };
     }
 }

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json.Serialization;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Html;
 using NetworkBackend.Shared.Texts;
 

@@ -364,9 +364,9 @@ internal sealed partial class OfferingGrain(
         }
     }
 
-    protected override void OnRecorded(AppendExtras extras)
+    protected override void OnCommitted(Decision<OfferingEvent> decision)
     {
-        base.OnRecorded(extras);
+        base.OnCommitted(decision);
         GrainFactory.VenueChangeRelay.TriggerPoll(CancellationToken.None).Ignore();
     }
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Keys;
 using NetworkBackend.Notifications;
 using NetworkBackend.Offerings;

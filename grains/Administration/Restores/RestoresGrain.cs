@@ -1,7 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Files;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Journals;
 using NetworkBackend.Networks;
 using NetworkBackend.Notifications;

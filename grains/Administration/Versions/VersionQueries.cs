@@ -2,8 +2,6 @@ using NetworkBackend.Activities;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
 using NetworkBackend.Formats.Diff;
-using NetworkBackend.Formats.PlainText;
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -25,7 +23,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
     ) =>
         Task.FromResult(
             SectionHistory.DifferencePartsOf(
-                Shared.Texts.ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts()
+                ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts()
             )
         );
 

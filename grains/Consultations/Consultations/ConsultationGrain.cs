@@ -43,8 +43,6 @@ internal sealed partial class ConsultationGrain(
             ? refusal
             : await views.BuildView(Id, Journal.LastCommit, by, cancellation);
 
-    public Task<bool> DispatchOutbox(CancellationToken cancellation) => Outbox.DispatchAll(Deliver, cancellation);
-
     protected override Task RecordDueEvents(CancellationToken cancellation)
     {
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
@@ -55,7 +53,7 @@ internal sealed partial class ConsultationGrain(
     protected override async Task<Outcome<Versioned<Consultation>>> AppendDecision(
         Command command,
         Func<Consultation, Decision<ConsultationEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
     )
     {
@@ -63,10 +61,10 @@ internal sealed partial class ConsultationGrain(
         if (TimetableConversion.IsDue(Committed))
         {
             Command converting = new(Caller.System, $"{Id}:convert@{Journal.LastCommit.Version}", "");
-            await base.AppendDecision(converting, Convert, AppendExtras.SkipIfNoEvents, cancellation);
+            await base.AppendDecision(converting, Convert, CommandOptions.SkipsEmptyCommand, cancellation);
         }
 
-        return await base.AppendDecision(command, Decide, extras, cancellation);
+        return await base.AppendDecision(command, Decide, options, cancellation);
 
         Decision<ConsultationEvent> Decide(Consultation state) =>
             state.IsHiddenFrom(command.By)
@@ -87,10 +85,10 @@ internal sealed partial class ConsultationGrain(
         Decision<ConsultationEvent> Convert(Consultation state) => TimetableConversion.EventsIfDue(state, Clock.Now());
     }
 
-    protected override void OnRecorded(AppendExtras extras)
+    protected override void OnCommitted(Decision<ConsultationEvent> decision)
     {
-        texts.AddToCache(extras.Texts);
-        base.OnRecorded(extras);
+        texts.AddToCache(decision.Texts);
+        base.OnCommitted(decision);
     }
 
     private Task<Outcome<ResponseView>> RecordWithReason(
@@ -131,7 +129,7 @@ internal sealed partial class ConsultationGrain(
         return await outcome.Then(it => views.BuildView(Id, it, command.By, cancellation));
     }
 
-    private Task Deliver(long version, string message) => outbox.Deliver(Id, Journal, version, message);
+    protected override Task Deliver(long version, string message) => outbox.Deliver(Id, Journal, version, message);
 
     private ResponseWorkContext WorkContextFor(Consultation state, Command command) =>
         state.WorkContextFor(command.By, Clock.Now());

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Consultations;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Journals;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Deadlines;

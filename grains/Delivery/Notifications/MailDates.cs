@@ -1,7 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Deadlines;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Notifications;
 

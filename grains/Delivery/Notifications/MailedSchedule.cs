@@ -1,7 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Notifications;
 

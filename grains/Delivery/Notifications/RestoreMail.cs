@@ -1,5 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Notifications.SignInByMail;
 using NetworkBackend.Restores;
 using NetworkBackend.Shared.Removals;

@@ -30,7 +30,7 @@ internal sealed class WebhookRemovals : IRemovals<Webhook, WebhookEvent>
             Disabled when state.IsActive => new WebhookDisabled(Code: null),
             Removed => state.Remove(Caller.System) with
             {
-                ExtraStatements = DeliveryLog.RemoveWebhookStatements(new WebhookId(context.ResourceId)),
+                Statements = DeliveryLog.RemoveWebhookStatements(new WebhookId(context.ResourceId)),
             },
             SecretReplaced => new WebhookRotated(removal.SubjectParts[1], removal.TimeInSubjectPart(0)),
             _ => Decision.AlreadySo,

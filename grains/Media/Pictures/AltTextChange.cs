@@ -82,9 +82,9 @@ internal sealed class AltTextChange
         {
             decision = decision with
             {
-                ExtraStatements =
+                Statements =
                 [
-                    .. decision.ExtraStatements ?? [],
+                    .. decision.Statements,
                     StoredPictures.SetAltTextStatement(storedPicture.Picture.Id, alt),
                     .. PictureRemovals.LogStatements(
                         $"{grain.GetGrainId()}",

@@ -17,14 +17,14 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
         IJournal<Picture, PictureEvent> journal,
         Command command,
         Func<Picture, Decision<PictureEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
     )
     {
         for (var attempts = Attempts; ; attempts--)
         {
             var shown = await FeedEntriesShowing(id, cancellation);
-            var outcome = await journal.Record(command, it => AddFeedEvents(decide(it), shown), extras, cancellation);
+            var outcome = await journal.Record(command, it => AddFeedEvents(decide(it), shown), options, cancellation);
             if (outcome.Succeeded)
             {
                 await Task.WhenAll(shown.DistinctBy(it => it.Feed).Select(it => feeds.NotifyWatchers(it.Feed)));

@@ -141,7 +141,7 @@ internal sealed class PictureGrain(
         return true;
     }
 
-    public async Task<bool> DispatchOutbox(CancellationToken cancellation)
+    public override async Task<bool> DispatchOutbox(CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
         var isErased = Exists && !(await Get(cancellation)).Succeeded;
@@ -198,9 +198,9 @@ internal sealed class PictureGrain(
     protected override Task<Outcome<Versioned<Picture>>> AppendDecision(
         Command command,
         Func<Picture, Decision<PictureEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
-    ) => feeds.RecordWithFeedEvents(Id, Journal, command, decide, extras, cancellation);
+    ) => feeds.RecordWithFeedEvents(Id, Journal, command, decide, options, cancellation);
 
     public async Task<Outcome<PictureView>> GetForCaller(Caller by, CancellationToken cancellation)
     {

@@ -36,7 +36,7 @@ internal sealed class PictureRemovals : IRemovals<Picture, PictureEvent>
         );
         return emptied with
         {
-            ExtraStatements =
+            Statements =
             [
                 StoredPictures.SetAltTextStatement(new PictureId(context.ResourceId), ""),
                 RemovalRows.StaffTaskStatement(state.Owner, RestoreTaskTypes.Texts, context.Stream, Field),

@@ -197,11 +197,8 @@ internal sealed partial class NewsImportGrain
             );
             await journal.Record(
                 CommandWithNewId($"alias:{derived}", Caller.System),
-                _ => new AliasRecorded(copy.Id, derived),
-                AppendExtras.SkipIfNoEvents with
-                {
-                    ExtraStatements = [logged],
-                },
+                _ => Decision.Of<NewsImportEvent>(new AliasRecorded(copy.Id, derived)).Writing(logged),
+                CommandOptions.SkipsEmptyCommand,
                 cancellation
             );
         }

@@ -129,7 +129,7 @@ internal sealed partial class NewsImportGrain(
         var outcome = await journal.Record(
             command,
             it => it.Dismiss(command.By, Centre, pair),
-            AppendExtras.None,
+            CommandOptions.None,
             cancellation
         );
         return outcome.Select(_ => new MergeProposal(0, imported, into, clock.Now()));
@@ -267,7 +267,7 @@ internal sealed partial class NewsImportGrain(
         string operation,
         Func<CentreNewsImports, Decision<NewsImportEvent>> decide,
         CancellationToken cancellation
-    ) => journal.Record(CommandWithNewId(operation, Caller.System), decide, AppendExtras.SkipIfNoEvents, cancellation);
+    ) => journal.Record(CommandWithNewId(operation, Caller.System), decide, CommandOptions.SkipsEmptyCommand, cancellation);
 
     /// <summary>
     /// A command with a new id each time, because the state decides what it does. The same text can appear, disappear

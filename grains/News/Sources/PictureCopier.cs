@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using NetworkBackend.Formats.FeedParsing.Cleaning;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Imports;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Removals;

@@ -1,5 +1,6 @@
 using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Formats.FeedParsing.Reading;
+using NetworkBackend.Formats.FeedParsing.Recognising;
 using NetworkBackend.Imports;
 using NetworkBackend.Sources.Following;
 using NetworkBackend.Sources.WordPress;
@@ -49,7 +50,7 @@ internal sealed record PollRecord
     public HubSubscriptionRecord? Push { get; init; }
 
     /// <summary>
-    /// Digests of the items at the last poll, by first key (<see cref="Recognising.PolledItemDigests"/>); null if none
+    /// Digests of the items at the last poll, by first key (<see cref="PolledItemDigests"/>); null if none
     /// were stored yet.
     /// </summary>
     public ImmutableDictionary<string, string>? Items { get; init; }

@@ -39,9 +39,6 @@ internal sealed partial class UpdateGrain(
             : await history.LoadViewForCaller(Id, durable, by, cancellation);
     }
 
-    /// <summary>Feeds change in the same transaction, so there are no messages to deliver.</summary>
-    public Task<bool> DispatchOutbox(CancellationToken cancellation) => Task.FromResult(true);
-
     /// <summary>
     /// Nearly every draft has a new id, so reading its stream first would cost a round trip to the database for
     /// nothing.
@@ -78,14 +75,14 @@ internal sealed partial class UpdateGrain(
     protected override Task<Outcome<Versioned<Update>>> AppendDecision(
         Command command,
         Func<Update, Decision<UpdateEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
-    ) => feeds.RecordWithFeedEntries(Id, Journal, command, decide, extras, cancellation);
+    ) => feeds.RecordWithFeedEntries(Id, Journal, command, decide, options, cancellation);
 
-    protected override void OnRecorded(AppendExtras extras)
+    protected override void OnCommitted(Decision<UpdateEvent> decision)
     {
-        history.CacheTexts(extras.Texts);
-        base.OnRecorded(extras);
+        history.CacheTexts(decision.Texts);
+        base.OnCommitted(decision);
     }
 
     private Refusal? CheckVisible(UpdateViewer viewer)

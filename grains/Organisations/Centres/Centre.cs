@@ -1,5 +1,5 @@
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 

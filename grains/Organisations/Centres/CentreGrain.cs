@@ -107,11 +107,9 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
     public async Task<Outcome<CentreView>> Reopen(Command command, CancellationToken cancellation) =>
         (await Record(command, it => it.Reopen(command.By), cancellation)).Select(ToView);
 
-    public Task<bool> DispatchOutbox(CancellationToken cancellation) => Outbox.DispatchAll(Deliver, cancellation);
-
     /// <summary>Wakes the grain that passes a new name or address on to the activities that show it.</summary>
     /// <remarks>Not awaited: the watcher also looks by itself, so a lost call only delays it.</remarks>
-    protected override void OnRecorded(AppendExtras extras) =>
+    protected override void OnCommitted(Decision<CentreEvent> decision) =>
         GrainFactory.VenueChangeRelay.TriggerPoll(CancellationToken.None).Ignore();
 
     private async Task<Outcome<CentreView>> WriteProfile(
@@ -172,7 +170,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
 
         return unchanged with
         {
-            ExtraStatements = StoredPictures.EraseReplacedStatements(logo, "centre", Id.Value, clock.Now()),
+            Statements = StoredPictures.EraseReplacedStatements(logo, "centre", Id.Value, clock.Now()),
         };
     }
 
@@ -216,7 +214,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
         return new(expectsPeople, hasSources, isSuccessorOpen);
     }
 
-    private async Task Deliver(long version, string message)
+    protected override async Task Deliver(long version, string message)
     {
         var changed = JournalJson.Read<CentreChangeMessage>(message);
         if (changed.Telephone || changed.Address)

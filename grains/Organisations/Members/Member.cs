@@ -1,5 +1,5 @@
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 
@@ -92,7 +92,7 @@ internal sealed record Member
     private static Decision<MemberEvent> Rename(OrganisationId id, MemberProfile profile) =>
         new([new MemberChanged(profile)], Refusal: null)
         {
-            ExtraStatements = [NetworkNames.RequireUnusedNameStatement(profile.Name, id)],
+            Statements = [NetworkNames.RequireUnusedNameStatement(profile.Name, id)],
         };
 
     private static bool IsMunicipalityNumber(string code) => code.Length == 4 && code.All(char.IsAsciiDigit);

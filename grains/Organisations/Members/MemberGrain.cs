@@ -27,7 +27,7 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
         await LoadCurrent(cancellation) is { } current ? ToView(current) : MemberRefusals.NotFound;
 
     /// <summary>Wakes the grain that passes a new name on to the activities that show it.</summary>
-    protected override void OnRecorded(AppendExtras extras) =>
+    protected override void OnCommitted(Decision<MemberEvent> decision) =>
         GrainFactory.VenueChangeRelay.TriggerPoll(CancellationToken.None).Ignore();
 
     private async Task<MemberContext> LoadContext(Caller by, MemberProfile profile, CancellationToken cancellation)

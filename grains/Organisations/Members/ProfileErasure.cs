@@ -19,27 +19,21 @@ internal sealed class ProfileErasure<TState, TEvent> : IErasurePlanner<TState, T
     /// <summary>False for the commands that keep earlier pictures.</summary>
     public Func<ErasingCommand<TState, TEvent>, bool> ErasesPictures { get; init; } = _ => true;
 
-    public async Task<ErasurePlan<TEvent>> Plan(
+    public async Task<Decision<TEvent>> Plan(
         IJournal<TState, TEvent> journal,
         ErasingCommand<TState, TEvent> erasing,
         CancellationToken cancellation
     )
     {
         var replaced = await ErasedTexts.FindReplacedHashes(journal, erasing.Events, ReplacesProfile, cancellation);
-        var extras = ErasedTexts.ErasureAppendExtras(journal.Stream, replaced);
-        if (ErasesPictures(erasing))
+        ImmutableArray<TEvent> redactions = replaced.IsEmpty ? [] : [Redaction(replaced, erasing.Reason)];
+        var decision = Decision.Of(redactions).Erasing(replaced);
+        if (!ErasesPictures(erasing))
         {
-            var pictures = await ReplacedPictures.PlanErasure(
-                journal,
-                erasing.After,
-                Pictures,
-                erasing.At,
-                cancellation
-            );
-            extras = extras with { ExtraStatements = [.. extras.ExtraStatements, .. pictures] };
+            return decision;
         }
 
-        ImmutableArray<TEvent> redactions = replaced.IsEmpty ? [] : [Redaction(replaced, erasing.Reason)];
-        return new(redactions, extras);
+        var pictures = await ReplacedPictures.PlanErasure(journal, erasing.After, Pictures, erasing.At, cancellation);
+        return decision.Writing(pictures);
     }
 }

@@ -95,7 +95,7 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
 
         return decision with
         {
-            ExtraStatements = [MembershipRows.RequireOtherCoordinatorStatement(Network, Member)],
+            Statements = [MembershipRows.RequireOtherCoordinatorStatement(Network, Member)],
         };
 
         static bool IsCoordinator(Membership membership) =>

@@ -27,7 +27,7 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
         var begun = await journal.Record(
             command,
             it => it.Begin(context, entries, Oslo.DayOf(clock.GetUtcNow())),
-            AppendExtras.None,
+            CommandOptions.None,
             cancellation
         );
         if (!begun.Succeeded)
@@ -42,7 +42,7 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
         }
 
         Command finish = new(command.By, $"{command.Id}/finish", command.Fingerprint);
-        var finished = await journal.Record(finish, it => it.Finish(results), AppendExtras.None, cancellation);
+        var finished = await journal.Record(finish, it => it.Finish(results), CommandOptions.None, cancellation);
         return finished.Select(it => it.State.Results!.Value);
     }
 

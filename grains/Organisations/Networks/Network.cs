@@ -60,7 +60,7 @@ internal sealed record Network
             // The transaction checks the name again, because somebody else can take it meanwhile.
             return decision with
             {
-                ExtraStatements = [NetworkNames.RequireUnusedNameStatement(profile.Name, id, caller)],
+                Statements = [NetworkNames.RequireUnusedNameStatement(profile.Name, id, caller)],
             };
         }
 

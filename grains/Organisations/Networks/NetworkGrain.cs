@@ -30,7 +30,7 @@ internal sealed class NetworkGrain(IJournal<Network, NetworkEvent> journal, Netw
         await LoadCurrent(cancellation) is { } current ? ToView(current) : NetworkRefusals.NotFound;
 
     /// <summary>A network sends one message, when it is founded, so the message's content is not read.</summary>
-    public Task<bool> DispatchOutbox(CancellationToken cancellation) =>
+    public override Task<bool> DispatchOutbox(CancellationToken cancellation) =>
         Outbox.DispatchAll((_, _) => MakeFounderCoordinator(), cancellation);
 
     private async Task<NetworkContext> LoadContext(Caller by, NetworkProfile profile, CancellationToken cancellation)

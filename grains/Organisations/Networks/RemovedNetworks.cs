@@ -45,7 +45,7 @@ internal static class RemovedNetworks
             return Decision.AlreadySo;
         }
 
-        return new([acknowledged], Refusal: null) { ExtraStatements = erasure };
+        return new([acknowledged], Refusal: null) { Statements = erasure };
     }
 
     public static IEnumerable<Removal> NewRemovals(

@@ -148,9 +148,9 @@ internal sealed class HoursGrain(
         }
     }
 
-    protected override void OnRecorded(AppendExtras extras)
+    protected override void OnCommitted(Decision<HoursEvent> decision)
     {
-        base.OnRecorded(extras);
+        base.OnCommitted(decision);
         GrainFactory.VenueChangeRelay.TriggerPoll(CancellationToken.None).Ignore();
     }
 

@@ -283,7 +283,7 @@ internal sealed record Person
         }
 
         Decision<PersonEvent> confirmed = new SignInAddressConfirmed(address);
-        return confirmed with { ExtraStatements = SignInAddressRows.ConfirmStatements(id, address, now) };
+        return confirmed with { Statements = SignInAddressRows.ConfirmStatements(id, address, now) };
     }
 
     /// <summary>Also withdraws a pending address, which has no event.</summary>
@@ -303,7 +303,7 @@ internal sealed record Person
 
         var hasAddress = SignInAddresses.Any(it => it.Organisation == organisation);
         Decision<PersonEvent> decision = hasAddress ? new SignInAddressRevoked(organisation) : Decision.AlreadySo;
-        return decision with { ExtraStatements = [SignInAddressRows.RevokeStatement(id, organisation)] };
+        return decision with { Statements = [SignInAddressRows.RevokeStatement(id, organisation)] };
     }
 
     /// <param name="localIssuers">The issuers whose identities all count for this organisation only.</param>
@@ -334,7 +334,7 @@ internal sealed record Person
     {
         Decision<PersonEvent> signedOut = new SignedOutEverywhere(account.Organisation, keptSession);
         var address = SignInAddressRows.RevokeStatement(account.Person, account.Organisation);
-        return signedOut with { ExtraStatements = [address, Persons.Identities.UnlinkStatement(account)] };
+        return signedOut with { Statements = [address, Persons.Identities.UnlinkStatement(account)] };
     }
 
     /// <summary>

@@ -349,7 +349,7 @@ internal sealed class PersonGrain(
             where authority.Role == Role.Leader && after.RoleFor(authority.Organisation) != Role.Leader
             select RequireOtherLeaderStatement(authority.Organisation),
         ];
-        return rules.IsEmpty ? decision : decision with { ExtraStatements = rules };
+        return rules.IsEmpty ? decision : decision with { Statements = rules };
     }
 
     /// <summary>Each leader is a grain of their own, so only the transaction can know that another one stays.</summary>

@@ -113,7 +113,7 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         Decision<PersonEvent> revoked = new AuthorityRevoked(organisation);
         return revoked with
         {
-            ExtraStatements =
+            Statements =
             [
                 NotificationSettingsGrain.ErasePersonStatement(person, organisation),
                 SignInAddressRows.EraseForPersonStatement(person, organisation),
@@ -140,13 +140,13 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         }
 
         Decision<PersonEvent> revoked = new SignInAddressRevoked(address.Organisation);
-        return revoked with { ExtraStatements = [SignInAddressRows.DeleteStatement(id)] };
+        return revoked with { Statements = [SignInAddressRows.DeleteStatement(id)] };
     }
 
     private static Decision<PersonEvent> UnlinkIdentity(string issuer, string person)
     {
         Decision<PersonEvent> unlinked = new IdentityUnlinked(issuer);
         var deletion = Statement.Of($"DELETE FROM identity WHERE person = {person} AND issuer = {issuer}");
-        return unlinked with { ExtraStatements = [deletion with { IsErasure = true }] };
+        return unlinked with { Statements = [deletion with { IsErasure = true }] };
     }
 }

@@ -40,7 +40,7 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     protected virtual Task OnResumedAfterDowntime(DateTimeOffset resumed, CancellationToken cancellation) =>
         Task.CompletedTask;
 
-    protected override void OnRecorded(AppendExtras extras) => RescheduleDeadlineTimer();
+    protected override void OnCommitted(Decision<TEvent> decision) => RescheduleDeadlineTimer();
 
     private async Task RunDueWorkAfter(Task previousRun, CancellationToken cancellation)
     {

@@ -6,10 +6,11 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
-/// The base of grains whose state follows from their events. A grain without events is deactivated soon, so that
-/// requests for invented ids cost almost no memory.
+/// The base of grains whose state follows from their events. A command passes <c>Execute</c>, and a query begins with
+/// <see cref="Read"/>.
 /// </summary>
-internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEvent> journal)
+/// <remarks>A grain without events is deactivated soon, so that requests for invented ids cost almost no memory.</remarks>
+internal abstract partial class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEvent> journal)
     : Grain,
         IReplaysErasures,
         IHasCurrentTexts
@@ -17,8 +18,8 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
 {
     private const int ErasureAttempts = 5;
 
-    private static readonly TimeSpan leaveDelay = TimeSpan.FromSeconds(1);
-    private IGrainTimer? _leaving;
+    private static readonly TimeSpan deactivationDelay = TimeSpan.FromSeconds(1);
+    private IGrainTimer? _deactivation;
 
     protected IJournal<TState, TEvent> Journal => journal;
 
@@ -31,7 +32,6 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     /// <summary>False if nothing was recorded for this id.</summary>
     protected virtual bool Exists => journal.LastCommit.Version > 0;
 
-    /// <summary>Delivers the messages that the definition has recorded with the events.</summary>
     protected OutboxDispatcher<TState, TEvent> Outbox => field ??= new(journal, Services.Clock, Services.Log);
 
     private JournalServices Services => ServiceProvider.GetRequiredService<JournalServices>();
@@ -39,6 +39,9 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     /// <summary>Not a parameter of each grain's constructor, so that none can leave it out.</summary>
     private RemovalLog<TState, TEvent> RemovalLog =>
         field ??= ServiceProvider.GetRequiredService<RemovalLog<TState, TEvent>>();
+
+    private IAggregateDefinition<TState, TEvent> Definition =>
+        field ??= ServiceProvider.GetRequiredService<IAggregateDefinition<TState, TEvent>>();
 
     private EditedOutParts<TState, TEvent> EditedOutParts =>
         ServiceProvider.GetRequiredService<EditedOutParts<TState, TEvent>>();
@@ -54,8 +57,8 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         if (await journal.RepeatedErasureEvents(hashes, storedText, cancellation) is { IsEmpty: false } events)
         {
             var task = RemovalLog.RewriteTaskStatements(journal, hashes);
-            var extras = AppendExtras.None with { Texts = [storedText], ErasesTexts = true, ExtraStatements = task };
-            await Record(command, _ => events, extras, cancellation);
+            var decision = Decision.Of(events).Storing(storedText).Writing(task) with { RemovesSnapshot = true };
+            await Commit(command, _ => decision, CommandOptions.None, cancellation);
         }
     }
 
@@ -65,16 +68,9 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     {
         await journal.WaitForCommitsInFlight(cancellation);
         var version = journal.LastCommit.Version;
-        var plan = await RemovalLog.PlanRepetition(journal, Removal.Parse(removal), cancellation);
-        var outcome = await AppendDecision(
-            command with
-            {
-                Expected = version,
-            },
-            _ => plan.Decision,
-            plan.Extras,
-            cancellation
-        );
+        var (decision, options) = await RemovalLog.PlanRepetition(journal, Removal.Parse(removal), cancellation);
+        var conditional = command with { Expected = version };
+        var outcome = await AppendDecision(conditional, _ => decision, options, cancellation);
         if (outcome.Refusal?.Kind is RefusalKind.Stale or RefusalKind.InProgress)
         {
             // Another silo repeats the same steps.
@@ -101,8 +97,8 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         await journal.WaitForCommitsInFlight(cancellation);
         var conditional = command with { Expected = journal.LastCommit.Version };
         HiddenPartKey part = new(key, version);
-        var plan = await EditedOutParts.PlanShowing(journal, part, correctedText, cancellation);
-        var outcome = await Record(conditional, _ => plan.Decision, plan.Extras, cancellation);
+        var decision = await EditedOutParts.PlanShowing(journal, part, correctedText, cancellation);
+        var outcome = await Commit(conditional, _ => decision, CommandOptions.None, cancellation);
         return outcome.Refusal;
     }
 
@@ -113,12 +109,173 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         return await CurrentTexts.Load(Committed, journal.Stream, ServiceProvider.GetRequiredService<IEventStore>());
     }
 
-    /// <summary>The current state with all that is committed; null if there is nothing.</summary>
-    protected async Task<Versioned<TState>?> LoadCurrent(CancellationToken cancellation)
+    /// <inheritdoc cref="IOutboxOwner.DispatchOutbox"/>
+    public virtual Task<bool> DispatchOutbox(CancellationToken cancellation) =>
+        Definition.HasOutbox ? Outbox.DispatchAll(Deliver, cancellation) : Task.FromResult(true);
+
+    /// <summary>
+    /// The state with all that is committed, for a query. It is the initial one if nothing <see cref="Exists"/>.
+    /// </summary>
+    protected async Task<Versioned<TState>> Read(CancellationToken cancellation)
     {
         await journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();
-        return Exists ? journal.LastCommit : null;
+        return journal.LastCommit;
+    }
+
+    /// <summary>
+    /// Carries out a command: loads the state, decides, commits, starts the outbox and builds the view. The decision is
+    /// durable when this returns.
+    /// </summary>
+    /// <param name="command">Id, caller and expected version. A repeated id returns the first result.</param>
+    /// <param name="decide">
+    /// The pure decision. It may run several times, so salted texts and new ids are made before, and passed to it.
+    /// </param>
+    /// <param name="buildView">The answer for the caller, from the state after the command.</param>
+    /// <param name="cancellation">Stops waiting.</param>
+    /// <param name="erasure">The planning step of an erasure that searches the history; null for none.</param>
+    protected async Task<Outcome<TView>> Execute<TView>(
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        Func<Versioned<TState>, Caller, CancellationToken, Task<TView>> buildView,
+        CancellationToken cancellation,
+        CommandOptions options = CommandOptions.None,
+        ErasureSearch<TState, TEvent>? erasure = null
+    )
+    {
+        erasure ??= SearchForEarlierVersionsIfAsked(command, decide, cancellation);
+        var outcome = erasure is null
+            ? await Commit(command, decide, options, cancellation)
+            : await PlanAndCommit(command, decide, erasure, options, cancellation);
+
+        if (outcome.Succeeded && options.HasFlag(CommandOptions.WaitsForOutbox))
+        {
+            await Outbox.DispatchAndWaitBriefly(Deliver, cancellation);
+        }
+        else if (outcome.Succeeded && journal.UndeliveredMessages.ContainsKey(outcome.Value.Version))
+        {
+            Outbox.StartDispatch(Deliver);
+        }
+
+        return await outcome.Then(it => buildView(it, command.By, cancellation));
+    }
+
+    /// <summary>The same, for a view that follows from the state alone.</summary>
+    protected Task<Outcome<TView>> Execute<TView>(
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        Func<Versioned<TState>, TView> toView,
+        CancellationToken cancellation,
+        CommandOptions options = CommandOptions.None,
+        ErasureSearch<TState, TEvent>? erasure = null
+    ) => Execute(command, decide, (it, _, _) => Task.FromResult(toView(it)), cancellation, options, erasure);
+
+    /// <summary>The same, answered with the state itself.</summary>
+    protected Task<Outcome<Versioned<TState>>> Execute(
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        CancellationToken cancellation,
+        CommandOptions options = CommandOptions.None,
+        ErasureSearch<TState, TEvent>? erasure = null
+    ) => Execute(command, decide, it => it, cancellation, options, erasure);
+
+    /// <summary>Appends the decision. Overridden by grains that add something to every decision.</summary>
+    protected virtual Task<Outcome<Versioned<TState>>> AppendDecision(
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        CommandOptions options,
+        CancellationToken cancellation
+    ) => journal.Record(command, decide, options, cancellation);
+
+    /// <summary>Called after each successful command, with the texts that its decision stored and erased.</summary>
+    protected virtual void OnCommitted(Decision<TEvent> decision) { }
+
+    /// <summary>Delivers the outbox message that was recorded with a version. It must be safe to repeat.</summary>
+    protected virtual Task Deliver(long version, string message) =>
+        throw new InvalidOperationException($"{Definition.GrainTypeName} has no outbox");
+
+    private async Task<Outcome<Versioned<TState>>> Commit(
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        CommandOptions options,
+        CancellationToken cancellation
+    )
+    {
+        var decideAndLog = RemovalLog.WithRemovalLogging(journal, command, decide, cancellation);
+        Decision<TEvent> lastDecision = Decision.AlreadySo;
+        var outcome = await AppendDecision(command, DecideAndRemember, options, cancellation);
+        if (outcome.Succeeded)
+        {
+            OnCommitted(lastDecision);
+        }
+
+        DeactivateSoonIfUnknown();
+        return outcome;
+
+        Decision<TEvent> DecideAndRemember(TState state)
+        {
+            lastDecision = decideAndLog(state);
+            return lastDecision;
+        }
+    }
+
+    /// <summary>Plans on the durable state, and begins again if its basis has changed before the commit.</summary>
+    private async Task<Outcome<Versioned<TState>>> PlanAndCommit(
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        ErasureSearch<TState, TEvent> erasure,
+        CommandOptions options,
+        CancellationToken cancellation
+    )
+    {
+        for (var attempt = 0; attempt < ErasureAttempts; attempt++)
+        {
+            var (before, version) = await Read(cancellation);
+            var expected = decide(before);
+            var plan = expected.Refusal is null ? await erasure.Plan(before, expected.Events) : expected;
+            var isOutdated = false;
+            var outcome = await Commit(command, DecideWithPlan, options, cancellation);
+            if (outcome.Succeeded || !isOutdated)
+            {
+                return outcome;
+            }
+
+            Decision<TEvent> DecideWithPlan(TState state)
+            {
+                isOutdated = !erasure.BasisOf(state).Equals(erasure.BasisOf(before));
+                if (isOutdated)
+                {
+                    return CommonRefusals.StaleVersion(version);
+                }
+
+                var decision = decide(state) with { EventsWhoseWordsAreKept = expected.Events };
+                return decision.Then(_ => plan);
+            }
+        }
+
+        return erasure.Contended ?? throw StorageException.Contended();
+    }
+
+    /// <summary>The definition's search, if the decision says that earlier versions are erased.</summary>
+    private ErasureSearch<TState, TEvent>? SearchForEarlierVersionsIfAsked(
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        CancellationToken cancellation
+    )
+    {
+        if (Definition.ErasureOfEarlierVersions is not { } planner)
+        {
+            return null;
+        }
+
+        var reason = decide(Committed).ReasonToEraseEarlierVersions;
+        return reason is null ? null : new(Plan, BasisOf: it => it!);
+
+        Task<Decision<TEvent>> Plan(TState before, ImmutableArray<TEvent> events)
+        {
+            var after = events.Aggregate(before, Definition.With);
+            return planner.Plan(journal, new(command, events, after, reason, Services.Clock.Now()), cancellation);
+        }
     }
 
     /// <summary>
@@ -130,10 +287,10 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     {
         if (!Exists)
         {
-            _leaving?.Dispose();
-            _leaving = this.RegisterGrainTimer(
+            _deactivation?.Dispose();
+            _deactivation = this.RegisterGrainTimer(
                 DeactivateIfUnknown,
-                new GrainTimerCreationOptions { DueTime = leaveDelay, Period = Timeout.InfiniteTimeSpan }
+                new GrainTimerCreationOptions { DueTime = deactivationDelay, Period = Timeout.InfiniteTimeSpan }
             );
         }
     }
@@ -147,115 +304,4 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
 
         return Task.CompletedTask;
     }
-
-    /// <summary>Carries out a command that writes nothing but its events.</summary>
-    protected Task<Outcome<Versioned<TState>>> Record(
-        Command command,
-        Func<TState, Decision<TEvent>> decide,
-        CancellationToken cancellation
-    ) => Record(command, decide, AppendExtras.None, cancellation);
-
-    /// <summary>Carries out a command. The decision is durable when this returns.</summary>
-    /// <param name="command">Id, caller and expected version. A repeated id returns the first result.</param>
-    /// <param name="decide">The pure decision. It may be called again with a newer state.</param>
-    /// <param name="extras">What else is written in the same transaction.</param>
-    /// <param name="cancellation">Stops waiting.</param>
-    protected async Task<Outcome<Versioned<TState>>> Record(
-        Command command,
-        Func<TState, Decision<TEvent>> decide,
-        AppendExtras extras,
-        CancellationToken cancellation
-    )
-    {
-        var logged = await RemovalLog.WithRemovalLogging(journal, command, decide, extras, cancellation);
-        var outcome = await AppendDecision(command, logged.Decide, logged.Extras, cancellation);
-        if (outcome.Succeeded)
-        {
-            OnRecorded(extras);
-        }
-
-        DeactivateSoonIfUnknown();
-        return outcome;
-    }
-
-    /// <summary>
-    /// Carries out a command, and erases earlier versions in the same transaction, as the definition declares in
-    /// <see cref="IAggregateDefinition{TState, TEvent}.ErasureOfEarlierVersions"/>.
-    /// </summary>
-    protected Task<Outcome<Versioned<TState>>> RecordAndEraseEarlier(
-        Command command,
-        Func<TState, Decision<TEvent>> decide,
-        CancellationToken cancellation,
-        string reason = ErasedTexts.AfterCorrection
-    )
-    {
-        var definition = ServiceProvider.GetRequiredService<IAggregateDefinition<TState, TEvent>>();
-        var erasure = definition.ErasureOfEarlierVersions
-            ?? throw new InvalidOperationException($"{definition.GrainTypeName} declares no erasure");
-        return RecordAndErase(command, decide, Plan, revisionOf: it => it!, cancellation);
-
-        Task<ErasurePlan<TEvent>> Plan(TState before, ImmutableArray<TEvent> events)
-        {
-            var after = events.Aggregate(before, definition.With);
-            return erasure.Plan(journal, new(command, events, after, reason, Services.Clock.Now()), cancellation);
-        }
-    }
-
-    /// <summary>Carries out a command, and erases in the same transaction what it leaves behind.</summary>
-    /// <param name="command">Id, caller and expected version.</param>
-    /// <param name="decide">The pure decision.</param>
-    /// <param name="plan">
-    /// Reads what to erase, given the state and the decided events. Not called after a refusal.
-    /// </param>
-    /// <param name="revisionOf">What changes when somebody writes meanwhile. The plan is then made again.</param>
-    /// <param name="cancellation">Stops waiting.</param>
-    /// <param name="contended">The refusal if others keep writing; null to report the storage as busy.</param>
-    protected async Task<Outcome<Versioned<TState>>> RecordAndErase(
-        Command command,
-        Func<TState, Decision<TEvent>> decide,
-        Func<TState, ImmutableArray<TEvent>, Task<ErasurePlan<TEvent>>> plan,
-        Func<TState, object> revisionOf,
-        CancellationToken cancellation,
-        Refusal? contended = null
-    )
-    {
-        for (var attempt = 0; attempt < ErasureAttempts; attempt++)
-        {
-            await journal.WaitForCommitsInFlight(cancellation);
-            var (before, version) = journal.LastCommit;
-            var expected = decide(before);
-            var erasure = expected.Refusal is null
-                ? await plan(before, expected.Events)
-                : new(expected, AppendExtras.None);
-            var isOutdated = false;
-            var extras = erasure.Extras with
-            {
-                PayloadsWhoseTextsAreKept = [.. expected.Events.Select(EventJson<TEvent>.Write)],
-            };
-            var outcome = await Record(command, Decide, extras, cancellation);
-            if (outcome.Succeeded || !isOutdated)
-            {
-                return outcome;
-            }
-
-            Decision<TEvent> Decide(TState state)
-            {
-                isOutdated = !revisionOf(state).Equals(revisionOf(before));
-                return isOutdated ? CommonRefusals.StaleVersion(version) : decide(state).Then(_ => erasure.Decision);
-            }
-        }
-
-        return contended ?? throw StorageException.Contended();
-    }
-
-    /// <summary>Appends the decision. Overridden by grains that change other data with it.</summary>
-    protected virtual Task<Outcome<Versioned<TState>>> AppendDecision(
-        Command command,
-        Func<TState, Decision<TEvent>> decide,
-        AppendExtras extras,
-        CancellationToken cancellation
-    ) => journal.Record(command, decide, extras, cancellation);
-
-    /// <summary>Called after each successful command.</summary>
-    protected virtual void OnRecorded(AppendExtras extras) { }
 }

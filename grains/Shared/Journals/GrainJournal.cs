@@ -5,7 +5,7 @@ namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
 /// A grain that loads its journal itself, before every call but those with
-/// <see cref="AppendExtras.IsLikelyFirstAppend"/>.
+/// <see cref="CommandOptions.IsLikelyFirstAppend"/>.
 /// </summary>
 internal interface ILoadsOnDemand : IIncomingGrainCallFilter;
 
@@ -54,18 +54,13 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent>
     public override async Task<Outcome<Versioned<TState>>> Record(
         Command command,
         Func<TState, Decision<TEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
     )
     {
-        if (extras.ExtraStatements.Any(it => it.ErasesTextWithHash is not null))
-        {
-            var copies = await _copies.ErasureStatementsFor(Stream, extras, cancellation);
-            extras = extras with { ExtraStatements = extras.ExtraStatements.AddRange(copies) };
-        }
-
+        CopyErasure? eraseCopies = null;
         var waits = true;
-        var outcome = await base.Record(command, Decide, extras, cancellation);
+        var outcome = await base.Record(command, Decide, options, cancellation);
         if (outcome.Succeeded && waits)
         {
             _announced = Math.Max(_announced, outcome.Position);
@@ -76,12 +71,23 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent>
 
         Decision<TEvent> Decide(TState state)
         {
-            var decision = decide(state);
+            var decision = decide(state).WithErasuresAsStatements(Stream);
             waits = _definition.ShouldWaitForGatewayCaches(
                 command.By,
                 decision.Events.IsDefault ? [] : decision.Events
             );
-            return decision;
+            if (!decision.Statements.Any(it => it.ErasesTextWithHash is not null))
+            {
+                return decision;
+            }
+
+            if (eraseCopies is null)
+            {
+                return Decision<TEvent>.After(async () => eraseCopies = await _copies.ReadCopies(Stream, cancellation));
+            }
+
+            var keptPayloads = decision.EventsWhoseWordsAreKept.Select(EventJson<TEvent>.Write);
+            return decision.Writing(eraseCopies(decision.Texts, decision.Statements, keptPayloads));
         }
     }
 

@@ -3,7 +3,7 @@ namespace NetworkBackend.Shared.Journals;
 /// <summary>Reads from an item's history what to erase. An interface, because pictures are in a higher area.</summary>
 internal interface IErasurePlanner<TState, TEvent>
 {
-    Task<ErasurePlan<TEvent>> Plan(
+    Task<Decision<TEvent>> Plan(
         IJournal<TState, TEvent> journal,
         ErasingCommand<TState, TEvent> erasing,
         CancellationToken cancellation

@@ -21,13 +21,12 @@ internal interface IJournal<TState, TEvent>
     /// </summary>
     /// <param name="command">Id, caller and expected version.</param>
     /// <param name="decide">The pure decision. It may be called several times.</param>
-    /// <param name="extras">What else is written in the same transaction.</param>
     /// <param name="cancellation">Stops waiting. An append that has started completes.</param>
     /// <exception cref="StorageException">The database is unavailable. The same command can be sent again.</exception>
     Task<Outcome<Versioned<TState>>> Record(
         Command command,
         Func<TState, Decision<TEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
     );
 
@@ -67,41 +66,3 @@ internal interface IJournal<TState, TEvent>
 
 /// <summary>A state with its version.</summary>
 internal sealed record Versioned<TState>(TState State, long Version);
-
-/// <summary>What is written in the same transaction as a decision.</summary>
-/// <param name="Texts">Texts that its events refer to by hash.</param>
-/// <param name="ExtraStatements">Statements on personal data, which is never in the event log.</param>
-/// <param name="SkipsEmptyCommand">
-/// True if a command without events need not be remembered, because repeating it gives the same result.
-/// </param>
-internal sealed record AppendExtras(
-    ImmutableArray<StoredText> Texts,
-    ImmutableArray<Statement> ExtraStatements,
-    bool SkipsEmptyCommand = false
-)
-{
-    /// <summary>
-    /// True if texts of events are erased in the same transaction. The snapshot can have them, and is removed first.
-    /// </summary>
-    public bool ErasesTexts { get; init; }
-
-    /// <summary>
-    /// The payloads of events that are recorded with an erasure. Unsaved forms keep the words that these still have.
-    /// </summary>
-    public ImmutableArray<string> PayloadsWhoseTextsAreKept { get; init; } = [];
-
-    /// <summary>
-    /// True if a repeated command may return the current state, so that a long stream need not be replayed.
-    /// </summary>
-    public bool RepeatMayReturnCurrentState { get; init; }
-
-    /// <summary>
-    /// True if the command usually begins its stream. A journal that is not loaded then tries it without a read: the
-    /// append fails if there are events.
-    /// </summary>
-    public bool IsLikelyFirstAppend { get; init; }
-
-    public static AppendExtras None { get; } = new(Texts: [], ExtraStatements: []);
-
-    public static AppendExtras SkipIfNoEvents { get; } = new(Texts: [], ExtraStatements: [], SkipsEmptyCommand: true);
-}

@@ -63,7 +63,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     public virtual async Task<Outcome<Versioned<TState>>> Record(
         Command command,
         Func<TState, Decision<TEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
     )
     {
@@ -72,33 +72,37 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             return CommonRefusals.InProgress;
         }
 
+        var isSnapshotRemoved = false;
         try
         {
-            if (extras.ErasesTexts)
-            {
-                await _snapshots.RemoveAndSuspend();
-            }
-
-            var isAssumedEmpty = extras.IsLikelyFirstAppend && _loading is null && _epoch == 0 && _decided.Version == 0;
-            for (var i = 0; i < Attempts; i++, isAssumedEmpty = false)
+            var isUntouched = _loading is null && _epoch == 0 && _decided.Version == 0;
+            var isAssumedEmpty = isUntouched && options.HasFlag(CommandOptions.IsLikelyFirstAppend);
+            for (var attempt = 0; attempt < Attempts; )
             {
                 while (!isAssumedEmpty && StartOrJoinLoad() is { IsCompletedSuccessfully: false } loading)
                 {
                     await loading.WaitAsync(cancellation);
                 }
 
-                if (i == 0 && command.Expected > _decided.Version)
+                if (attempt == 0 && command.Expected > _decided.Version)
                 {
                     // The caller knows a newer version, which another activation has recorded.
                     InvalidateLoadedState(_epoch);
+                }
+                else if (Decide() is var decision && decision.Preparation is { } prepare)
+                {
+                    await prepare();
+                    isAssumedEmpty &= _loading is null && _epoch == 0 && _decided.Version == 0;
                     continue;
                 }
-
-                if (await TryDecideAndAppend(command, decide, extras, cancellation) is { } outcome)
+                else if (await TryAppend(command, decision, options, cancellation) is { } outcome)
                 {
                     _diagnostics.CountDecision(_definition.GrainTypeName, outcome);
                     return outcome;
                 }
+
+                attempt++;
+                isAssumedEmpty = false;
             }
 
             // Another writer keeps winning. Let another activation, or the next call, start from the database.
@@ -106,12 +110,24 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         }
         finally
         {
-            if (extras.ErasesTexts)
+            if (isSnapshotRemoved)
             {
                 _snapshots.ResumeSaving();
             }
 
             _running.Remove(command.Id);
+        }
+
+        Decision<TEvent> Decide()
+        {
+            var decision = decide(_decided.State);
+            return decision.RemovesSnapshot && !isSnapshotRemoved ? Decision<TEvent>.After(RemoveSnapshot) : decision;
+        }
+
+        Task RemoveSnapshot()
+        {
+            isSnapshotRemoved = true;
+            return _snapshots.RemoveAndSuspend();
         }
     }
 
@@ -201,16 +217,15 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     }
 
     /// <summary>One attempt; null if the state has changed and it must be repeated.</summary>
-    private async Task<Outcome<Versioned<TState>>?> TryDecideAndAppend(
+    private async Task<Outcome<Versioned<TState>>?> TryAppend(
         Command command,
-        Func<TState, Decision<TEvent>> decide,
-        AppendExtras extras,
+        Decision<TEvent> decision,
+        CommandOptions options,
         CancellationToken cancellation
     )
     {
         var before = _decided;
         var previousAppend = _lastAppend;
-        var decision = decide(before.State);
         var refusal = decision.Refusal ?? CommonRefusals.CheckExpectedVersion(command, before.Version);
         var hasNoEvents = decision.Events.IsDefaultOrEmpty;
         if (_loading is null && (refusal is not null || hasNoEvents))
@@ -218,11 +233,11 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             return null; // the stream was only assumed to be empty, and no event would check that
         }
 
-        if (refusal is not null || (hasNoEvents && extras.SkipsEmptyCommand))
+        if (refusal is not null || (hasNoEvents && options.HasFlag(CommandOptions.SkipsEmptyCommand)))
         {
             if (await _store.FindCommand(command.Id, cancellation) is { } first)
             {
-                return await OutcomeOfRepeatedCommand(command, first, extras, cancellation);
+                return await OutcomeOfRepeatedCommand(command, first, options, cancellation);
             }
 
             // Return a refusal or a no-op only after the state that it was based on is durable.
@@ -239,7 +254,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         var after = hasNoEvents
             ? before
             : new(decision.Events.Aggregate(before.State, _definition.With), before.Version + decision.Events.Length);
-        var request = BuildAppendRequest(command, before, decision, extras);
+        var request = BuildAppendRequest(command, before, decision);
         var appending = AppendAndUpdateDurableState(request, after, previousAppend);
         if (!hasNoEvents)
         {
@@ -254,7 +269,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             AppendResult.DuplicateCommand repeated => await OutcomeOfRepeatedCommand(
                 command,
                 repeated.OriginalCommand,
-                extras,
+                options,
                 cancellation
             ),
             AppendResult.ConstraintViolated violation => request.RefusalFor(violation.ConstraintName),
@@ -356,8 +371,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     private AppendRequest BuildAppendRequest(
         Command command,
         Versioned<TState> before,
-        Decision<TEvent> decision,
-        AppendExtras extras
+        Decision<TEvent> decision
     )
     {
         var state = before.State;
@@ -366,7 +380,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         var changes = decision.Events;
         var events = ImmutableArray.CreateBuilder<NewEvent>(changes.Length);
 
-        var texts = extras.Texts;
+        var texts = decision.Texts;
         foreach (var change in changes)
         {
             var next = _definition.With(state, change);
@@ -405,7 +419,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             ExpectedVersion: before.Version,
             Events: events.MoveToImmutable(),
             Texts: texts,
-            ExtraStatements: extras.ExtraStatements.AddRange(decision.ExtraStatements ?? []),
+            ExtraStatements: decision.WithErasuresAsStatements(Stream).Statements,
             OutboxJson: message,
             CommandToRemember: new(command.Id, command.Fingerprint),
             By: command.By,
@@ -420,7 +434,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     private async Task<Outcome<Versioned<TState>>> OutcomeOfRepeatedCommand(
         Command command,
         RecordedCommand first,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
     )
     {
@@ -438,7 +452,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
 
         // Without a remembered result the current state is returned, and a long stream is not replayed.
         var state =
-            extras.SkipsEmptyCommand || extras.RepeatMayReturnCurrentState
+            options.HasFlag(CommandOptions.SkipsEmptyCommand) || options.HasFlag(CommandOptions.RepeatMayReturnCurrentState)
                 ? LastCommit
                 : new(await ReadStateAtVersion(first.Version, cancellation), first.Version);
         return new Outcome<Versioned<TState>>(state, Refusal: null, first.Position, Replayed: true);

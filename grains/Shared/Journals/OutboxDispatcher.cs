@@ -18,6 +18,9 @@ internal sealed partial class OutboxDispatcher<TState, TEvent>(
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(2);
     private Task<bool> _delivery = Task.FromResult(true);
 
+    /// <summary>Begins to deliver, and does not wait.</summary>
+    public void StartDispatch(OutboxDelivery deliver) => JoinOrStartDelivery(deliver).Ignore();
+
     /// <summary>
     /// Delivers, and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers what is left. Never throws.
     /// </summary>

@@ -22,47 +22,47 @@ internal sealed class EditedOutParts<TState, TEvent>(
 )
     where TEvent : class
 {
+    /// <summary>False if a decision cannot edit anything out of a public item.</summary>
+    public bool MayEditOut(TState committed, Command command, Decision<TEvent> decision)
+    {
+        // The server's own edits follow from others, and do so again when those are repeated.
+        return concept is not null
+            && command.By != Caller.System
+            && !decision.Events.IsDefaultOrEmpty
+            && decision.Events.Any(concept.IsPublicEdit)
+            && concept.IsPublic(committed);
+    }
+
     /// <summary>
-    /// Reads the current texts, and returns the statements that log a command's events, given the state before them.
-    /// Null if there can be nothing to log.
+    /// Reads the current texts for a decision that <see cref="MayEditOut"/>. Returns the statements that log it, given
+    /// the state before it.
     /// </summary>
-    public async ValueTask<Func<TState, ImmutableArray<TEvent>, IEnumerable<Statement>>?> PrepareLogging(
+    public async Task<Func<TState, Decision<TEvent>, IEnumerable<Statement>>> PrepareLogging(
         IJournal<TState, TEvent> journal,
-        Command command,
-        ImmutableArray<StoredText> writtenTexts,
+        bool storesTexts,
         CancellationToken cancellation
     )
     {
-        // The server's own edits follow from others, and do so again when those are repeated.
         var committed = journal.LastCommit.State;
-        if (concept is null || command.By == Caller.System || !concept.IsPublic(committed))
-        {
-            return null;
-        }
-
         var stored =
-            concept.ReplacesTextsOnlyByOthers && writtenTexts.IsEmpty
+            concept!.ReplacesTextsOnlyByOthers && !storesTexts
                 ? ImmutableDictionary<string, StoredText>.Empty
                 : await ReadTexts(journal.Stream, committed, cancellation);
-        var texts = stored.SetItems(writtenTexts.Select(it => KeyValuePair.Create(it.Hash, it)));
-        return (before, events) =>
+        return (before, decision) =>
         {
-            if (events.IsDefaultOrEmpty || !events.Any(concept.IsPublicEdit))
-            {
-                return [];
-            }
+            var texts = stored.SetItems(decision.Texts.Select(it => KeyValuePair.Create(it.Hash, it)));
 
             // The state before can be that of a concurrent edit, whose texts were not read.
             TState[] versions = [committed, before];
-            var left = FieldTextsOf(events.Aggregate(before, definition.With), texts);
+            var left = FieldTextsOf(decision.Events.Aggregate(before, definition.With), texts);
             var keys = versions.SelectMany(it => FieldText.FieldsWithRemovedWords(FieldTextsOf(it, texts), left));
-            var isAtSource = events.Any(concept.IsAtSource);
+            var isAtSource = decision.Events.Any(concept.IsAtSource);
             return keys.Distinct().SelectMany(key => LogStatements(journal.Stream, new EditedOut(key, isAtSource)));
         };
     }
 
     /// <summary>What hides a part, and gives staff a task about it.</summary>
-    public async Task<ErasurePlan<TEvent>> PlanHiding(
+    public async Task<Decision<TEvent>> PlanHiding(
         IJournal<TState, TEvent> journal,
         EditedOut edit,
         CancellationToken cancellation
@@ -76,11 +76,11 @@ internal sealed class EditedOutParts<TState, TEvent>(
             || FindPart(state, texts, edit.Key)?.Write(hiding) is not { } change
         )
         {
-            return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
+            return Decision.AlreadySo;
         }
 
         var tasks = concept.TaskStatements(state, journal.Stream, new HiddenPartKey(edit.Key, version));
-        return new(change.Event, new AppendExtras(change.Texts, [.. tasks]));
+        return Decision.Of(change.Event).Storing(change.Texts).Writing(tasks);
     }
 
     /// <inheritdoc cref="IReplaysErasures.GetHiddenPart"/>
@@ -115,14 +115,14 @@ internal sealed class EditedOutParts<TState, TEvent>(
 
     /// <summary>What puts a hidden part back.</summary>
     /// <param name="correctedText">The text as staff want it; null for a part that they cannot correct.</param>
-    public async Task<ErasurePlan<TEvent>> PlanShowing(
+    public async Task<Decision<TEvent>> PlanShowing(
         IJournal<TState, TEvent> journal,
         HiddenPartKey key,
         string? correctedText,
         CancellationToken cancellation
     )
     {
-        ErasurePlan<TEvent> outdated = new(CommonRefusals.StaleVersion(journal.LastCommit.Version), AppendExtras.None);
+        Decision<TEvent> outdated = CommonRefusals.StaleVersion(journal.LastCommit.Version);
         var write = await PrepareWriteIfHidden(journal, key, cancellation);
         var part = await ReadEarlierPart(journal, key, cancellation);
         if (write is null || part is null)
@@ -138,11 +138,11 @@ internal sealed class EditedOutParts<TState, TEvent>(
         };
         if (part.EditableAs?.Check(text, stored: part.Text) is { } tooLong)
         {
-            return new(tooLong, AppendExtras.None);
+            return tooLong;
         }
 
         var change = string.IsNullOrWhiteSpace(text) ? null : part.Write(write with { Text = text });
-        return change is null ? outdated : new(change.Event, AppendExtras.None with { Texts = change.Texts });
+        return change is null ? outdated : Decision.Of(change.Event).Storing(change.Texts);
     }
 
     /// <summary>A part that an edit changes is no longer hidden, so a task about it must not return.</summary>

@@ -27,70 +27,69 @@ internal sealed class RemovalLog<TState, TEvent>(
 
     private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
 
-    /// <summary>The same decision and extras, with the statements that log their steps.</summary>
-    public async ValueTask<(Func<TState, Decision<TEvent>> Decide, AppendExtras Extras)> WithRemovalLogging(
+    /// <summary>The same decision, with the statements that log its steps.</summary>
+    public Func<TState, Decision<TEvent>> WithRemovalLogging(
         IJournal<TState, TEvent> journal,
         Command command,
         Func<TState, Decision<TEvent>> decide,
-        AppendExtras extras,
         CancellationToken cancellation
     )
     {
-        if (command.IsExpiry)
-        {
-            return (
-                decide,
-                extras with
-                {
-                    ExtraStatements = RemovalRows.WithoutErasureLogging(extras.ExtraStatements),
-                }
-            );
-        }
+        Func<TState, ImmutableArray<StoredText>, IEnumerable<Removal>>? stepsOfEdit = null;
+        Func<TState, Decision<TEvent>, IEnumerable<Statement>>? logEditedOut = null;
+        return DecideAndLog;
 
-        Func<TState, IEnumerable<Removal>>? stepsOfEdit = null;
-        if (edited is not null && extras.ExtraStatements.Any(it => it.ErasesTextWithHash is not null))
+        Decision<TEvent> DecideAndLog(TState before)
         {
-            stepsOfEdit = await LoadEditRemovalsFunction(journal, edited, extras.Texts, cancellation);
-            var deletesTexts = extras.ExtraStatements.ToLookup(it => it.ErasesTextWithHash is not null);
-            extras = extras with
+            var decision = decide(before).WithErasuresAsStatements(journal.Stream);
+            if (decision.Refusal is not null)
             {
-                ExtraStatements =
-                [
-                    .. deletesTexts[false],
-                    .. RemovalRows.WithoutErasureLogging([.. deletesTexts[true]]),
-                ],
-            };
-        }
+                return decision;
+            }
 
-        var logEditedOut = await parts.PrepareLogging(journal, command, extras.Texts, cancellation);
-        return (removals is null && stepsOfEdit is null && logEditedOut is null ? decide : Decide, extras);
+            if (command.IsExpiry)
+            {
+                return decision with { Statements = RemovalRows.WithoutErasureLogging(decision.Statements) };
+            }
 
-        Decision<TEvent> Decide(TState before)
-        {
-            var decision = decide(before);
-            if (decision.Refusal is not null || ReferenceEquals(before, definition.InitialState))
+            var deletesTexts = edited is not null && decision.Statements.Any(it => it.ErasesTextWithHash is not null);
+            decision = deletesTexts ? WithoutLoggingOfDeletedTexts(decision) : decision;
+            if (ReferenceEquals(before, definition.InitialState))
+            {
+                return decision;
+            }
+
+            if (deletesTexts && stepsOfEdit is null)
+            {
+                return Decision<TEvent>.After(ReadDeletedTexts);
+            }
+
+            var mayEditOut = parts.MayEditOut(journal.LastCommit.State, command, decision);
+            if (mayEditOut && logEditedOut is null)
+            {
+                return Decision<TEvent>.After(() => ReadPublicTexts(storesTexts: !decision.Texts.IsEmpty));
+            }
+
+            if (removals is null && !deletesTexts && !mayEditOut)
             {
                 return decision;
             }
 
             var after = decision.Events.Aggregate(before, definition.With);
-            var steps = removals?.RemovalsIn(
-                new Transition<TState, TEvent>(before, decision.Events, after, command.By, Today)
-            ) ?? [];
+            var steps = removals?.RemovalsIn(new(before, decision.Events, after, command.By, Today)) ?? [];
 
             // Steps are repeated in this order. What the edit erases must not be kept as a hidden text, and an imported
             // picture that staff removed must not be hidden as if its source had.
-            return decision with
-            {
-                ExtraStatements =
-                [
-                    .. decision.ExtraStatements ?? [],
-                    .. (stepsOfEdit?.Invoke(after) ?? []).Select(LogStatement),
-                    .. logEditedOut?.Invoke(before, decision.Events) ?? [],
-                    .. steps.Select(LogStatement),
-                ],
-            };
+            return decision
+                .Writing(deletesTexts ? stepsOfEdit!(after, decision.Texts).Select(LogStatement) : [])
+                .Writing(mayEditOut ? logEditedOut!(before, decision) : [])
+                .Writing(steps.Select(LogStatement));
         }
+
+        async Task ReadDeletedTexts() => stepsOfEdit = await LoadEditRemovalsFunction(journal, edited!, cancellation);
+
+        async Task ReadPublicTexts(bool storesTexts) =>
+            logEditedOut = await parts.PrepareLogging(journal, storesTexts, cancellation);
 
         Statement LogStatement(Removal step) => RemovalRows.LogRemovalStatement(journal.Stream, step, clock.Now());
     }
@@ -98,7 +97,7 @@ internal sealed class RemovalLog<TState, TEvent>(
     /// <summary>
     /// What takes a step again. Nobody else writes before a restore is complete, so the state is the current one.
     /// </summary>
-    public async Task<ErasurePlan<TEvent>> PlanRepetition(
+    public async Task<(Decision<TEvent> Decision, CommandOptions Options)> PlanRepetition(
         IJournal<TState, TEvent> journal,
         Removal removal,
         CancellationToken cancellation
@@ -106,73 +105,31 @@ internal sealed class RemovalLog<TState, TEvent>(
     {
         if (EditedOut.From(removal) is { } edit)
         {
-            return await parts.PlanHiding(journal, edit, cancellation);
+            return (await parts.PlanHiding(journal, edit, cancellation), CommandOptions.SkipsEmptyCommand);
         }
 
-        var stream = journal.Stream;
         var state = journal.LastCommit.State;
-        RemovalContext context = new(stream, clock.Now());
+        RemovalContext context = new(journal.Stream, clock.Now());
         if (removals?.RequiredOpenCentre(removal) is { } centre && !await IsCentreOpen(centre, cancellation))
         {
-            return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
+            return (Decision.AlreadySo, CommandOptions.SkipsEmptyCommand);
         }
 
-        if (edited is null || removal.ActionCode is not (WordsRemoved or VersionsErased))
+        if (edited is not null && removal.ActionCode == VersionsErased)
         {
-            var decision = removals?.DecideRepeatedRemoval(state, removal, context) ?? Decision.AlreadySo;
-            var reason = removals?.ReasonFor(removal) ?? RemovalContext.PlaceholderReason;
-            return new(decision, AppendExtras.SkipIfNoEvents with { Texts = [reason] });
+            var deletion = Decision.Of<TEvent>().DeletingAllExcept([.. edited.TextHashesOf(state)]);
+            return (WithoutErasureLogging(deletion, journal.Stream), CommandOptions.None);
         }
 
-        string[] hashes = [.. edited.TextHashesOf(state)];
-        if (removal.ActionCode == VersionsErased)
+        if (edited is not null && removal.ActionCode == WordsRemoved)
         {
-            return new(
-                Decision.AlreadySo,
-                new AppendExtras(
-                    [],
-                    RemovalRows.WithoutErasureLogging([ErasedTexts.DeleteAllExceptStatement(stream, hashes)])
-                )
-            );
+            var emptying = await PlanEmptyingField(journal, edited, removal.AffectedIdsOrDates, context, cancellation);
+            return (emptying, CommandOptions.SkipsEmptyCommand);
         }
 
-        var texts = await store.ReadTexts(stream, hashes, cancellation);
-        if (
-            !edited
-                .FieldTextsOf(state, texts, Today)
-                .Any(it => it.FieldKey == removal.AffectedIdsOrDates && it.Text.Length > 0)
-        )
-        {
-            return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
-        }
-
-        var (change, left) = edited.EmptyingEventAndTexts(state, texts, removal.AffectedIdsOrDates, context.Now);
-        var task = edited.EmptiedFieldTaskStatement(state, context, removal.AffectedIdsOrDates);
-        var replaced = await ErasedTexts.FindReplacedHashes(journal, [change], _ => true, cancellation);
-        AppendExtras erasure;
-        if (replaced.IsEmpty)
-        {
-            erasure = new AppendExtras(
-                left,
-                [ErasedTexts.DeleteAllExceptStatement(stream, left.Select(it => it.Hash))]
-            );
-        }
-        else
-        {
-            erasure = ErasedTexts.ErasureAppendExtras(stream, replaced) with
-            {
-                PayloadsWhoseTextsAreKept = [EventJson<TEvent>.Write(change)],
-            };
-        }
-
-        ImmutableArray<TEvent> events = [change, .. edited.RedactionEvents(replaced)];
-        return new(
-            events,
-            erasure with
-            {
-                ExtraStatements = RemovalRows.WithoutErasureLogging(erasure.ExtraStatements).Add(task),
-            }
-        );
+        var decision = removals?.DecideRepeatedRemoval(state, removal, context) ?? Decision.AlreadySo;
+        var reason = removals?.ReasonFor(removal) ?? RemovalContext.PlaceholderReason;
+        return (decision.Storing(reason), CommandOptions.SkipsEmptyCommand);
     }
 
     /// <summary>
@@ -193,6 +150,48 @@ internal sealed class RemovalLog<TState, TEvent>(
             : [RemovalRows.StaffTaskStatement(owner, RestoreTaskTypes.Texts, journal.Stream, FieldText.Erased)];
     }
 
+    /// <summary>The steps of an edit are logged instead, because a restore brings back texts with other hashes.</summary>
+    private static Decision<TEvent> WithoutLoggingOfDeletedTexts(Decision<TEvent> decision)
+    {
+        var deletesTexts = decision.Statements.ToLookup(it => it.ErasesTextWithHash is not null);
+        return decision with
+        {
+            Statements = [.. deletesTexts[false], .. RemovalRows.WithoutErasureLogging([.. deletesTexts[true]])],
+        };
+    }
+
+    private static Decision<TEvent> WithoutErasureLogging(Decision<TEvent> decision, string stream)
+    {
+        var erasure = decision.WithErasuresAsStatements(stream);
+        return erasure with { Statements = RemovalRows.WithoutErasureLogging(erasure.Statements) };
+    }
+
+    /// <summary>Empties a field from which a lost edit had removed words, and gives staff a task about it.</summary>
+    private async Task<Decision<TEvent>> PlanEmptyingField(
+        IJournal<TState, TEvent> journal,
+        IEditedTexts<TState, TEvent> concept,
+        string fieldKey,
+        RemovalContext context,
+        CancellationToken cancellation
+    )
+    {
+        var state = journal.LastCommit.State;
+        var texts = await store.ReadTexts(journal.Stream, [.. concept.TextHashesOf(state)], cancellation);
+        if (!concept.FieldTextsOf(state, texts, Today).Any(it => it.FieldKey == fieldKey && it.Text.Length > 0))
+        {
+            return Decision.AlreadySo;
+        }
+
+        var (change, left) = concept.EmptyingEventAndTexts(state, texts, fieldKey, context.Now);
+        var replaced = await ErasedTexts.FindReplacedHashes(journal, [change], _ => true, cancellation);
+        var emptying = Decision.Of<TEvent>([change, .. concept.RedactionEvents(replaced)]);
+        var erasure = replaced.IsEmpty
+            ? emptying.Storing(left).DeletingAllExcept([.. left.Select(it => it.Hash)])
+            : emptying.Erasing(replaced) with { EventsWhoseWordsAreKept = [change] };
+        var task = concept.EmptiedFieldTaskStatement(state, context, fieldKey);
+        return WithoutErasureLogging(erasure, journal.Stream).Writing(task);
+    }
+
     private async Task<bool> IsCentreOpen(OrganisationId centre, CancellationToken cancellation)
     {
         var found = await readModel.Query(
@@ -204,10 +203,9 @@ internal sealed class RemovalLog<TState, TEvent>(
     }
 
     /// <summary>Reads the texts that an edit deletes, and returns its steps for the state after it.</summary>
-    private async Task<Func<TState, IEnumerable<Removal>>> LoadEditRemovalsFunction(
+    private async Task<Func<TState, ImmutableArray<StoredText>, IEnumerable<Removal>>> LoadEditRemovalsFunction(
         IJournal<TState, TEvent> journal,
         IEditedTexts<TState, TEvent> concept,
-        ImmutableArray<StoredText> writtenTexts,
         CancellationToken cancellation
     )
     {
@@ -223,9 +221,9 @@ internal sealed class RemovalLog<TState, TEvent>(
             [.. versions.SelectMany(concept.TextHashesOf)],
             cancellation
         );
-        var all = stored.SetItems(writtenTexts.Select(it => KeyValuePair.Create(it.Hash, it)));
-        return after =>
+        return (after, writtenTexts) =>
         {
+            var all = stored.SetItems(writtenTexts.Select(it => KeyValuePair.Create(it.Hash, it)));
             var left = concept.FieldTextsOf(after, all, Today).ToArray();
             var fields = versions.SelectMany(it =>
                 FieldText.FieldsWithRemovedWords(concept.FieldTextsOf(it, stored, Today), left)

@@ -9,8 +9,9 @@ internal static class ErasedTexts
     /// <summary>The title of something whose own was erased.</summary>
     public const string Untitled = "Uten tittel";
 
+    public const int HashesPerStatement = 500;
+
     private const string Redactions = ".redacted";
-    private const int AtOnce = 500;
 
     /// <summary>
     /// What an event that lists these texts needs in its transaction. The type of that event has to end in
@@ -19,7 +20,7 @@ internal static class ErasedTexts
     public static AppendExtras ErasureAppendExtras(string stream, ImmutableArray<string> hashes) =>
         hashes.IsEmpty
             ? AppendExtras.None
-            : new([], [.. hashes.Chunk(AtOnce).Select(it => EraseStatement(stream, it))]) { ErasesTexts = true };
+            : new([], [.. hashes.Chunk(HashesPerStatement).Select(it => EraseStatement(stream, it))]) { ErasesTexts = true };
 
     /// <summary>The hashes that an event lists as erased; none unless it is a redaction.</summary>
     public static string[] HashesErasedBy(RecordedEvent recorded) =>
@@ -79,7 +80,7 @@ internal static class ErasedTexts
     /// </summary>
     public static ImmutableArray<Statement> DeleteReplacedStatements(string stream, IEnumerable<string> hashes) =>
         [
-            .. from some in hashes.Distinct().Chunk(AtOnce)
+            .. from some in hashes.Distinct().Chunk(HashesPerStatement)
             let delete = Statements.WithInList(
                 "DELETE FROM content WHERE stream = @p0 AND NOT redacted AND hash IN",
                 some,

@@ -16,16 +16,36 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
             IsErasure = true,
         };
 
-    public async Task<ImmutableArray<Statement>> ErasureStatementsFor(
-        string stream,
-        AppendExtras extras,
-        CancellationToken cancellation
-    )
+    public async Task<CopyErasure> ReadCopies(string stream, CancellationToken cancellation)
     {
         var storedTexts = await StreamTexts.ReadUnerasedTexts(readModel, stream, cancellation);
-        var byErasure = storedTexts
-            .Concat(extras.Texts)
-            .ToLookup(text => extras.ExtraStatements.Any(it => it.ErasesTextWithHash?.Invoke(text.Hash) == true));
+        var forms = await readModel.Query(
+            RestrictToStreamForms("SELECT owner, form, number, title, fields FROM unsaved_text", stream),
+            row => new UnsavedForm(
+                row.Text("owner"),
+                row.Text("form"),
+                row.Text("number"),
+                row.Text("title"),
+                JsonSerializer.Deserialize<ImmutableArray<TypedField>>(row.Text("fields"))
+            ),
+            cancellation
+        );
+        return (newTexts, statements, keptPayloads) =>
+        {
+            var byErasure = storedTexts
+                .Concat(newTexts)
+                .ToLookup(text => statements.Any(it => it.ErasesTextWithHash?.Invoke(text.Hash) == true));
+            return ErasureStatements(stream, forms, byErasure, keptPayloads);
+        };
+    }
+
+    private ImmutableArray<Statement> ErasureStatements(
+        string stream,
+        ImmutableArray<UnsavedForm> forms,
+        ILookup<bool, StoredText> byErasure,
+        IEnumerable<string> keptPayloads
+    )
+    {
         if (!byErasure.Contains(true))
         {
             return [];
@@ -34,22 +54,10 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
         string[] remaining =
         [
             .. byErasure[false].SelectMany(StreamTexts.InputValuesIn),
-            .. extras.PayloadsWhoseTextsAreKept.SelectMany(StreamTexts.InputValuesIn),
+            .. keptPayloads.SelectMany(StreamTexts.InputValuesIn),
         ];
         string[] erased = [.. byErasure[true].SelectMany(StreamTexts.InputValuesIn).Except(remaining)];
         ErasedWordRemover words = new(erased, remaining);
-        var forms = await readModel.Query(
-            RestrictToStreamForms("SELECT owner, form, number, title, fields FROM unsaved_text", stream),
-            row =>
-                (
-                    Owner: row.Text("owner"),
-                    Form: row.Text("form"),
-                    Number: row.Text("number"),
-                    Title: row.Text("title"),
-                    Fields: JsonSerializer.Deserialize<ImmutableArray<TypedField>>(row.Text("fields"))
-                ),
-            cancellation
-        );
         return
         [
             .. recent.RecordErasureStatements(stream, erased, words),
@@ -72,4 +80,6 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
         var matches = string.Join(" OR ", patterns.Select((_, i) => $"form LIKE @p{i}"));
         return new($"{query} WHERE fields <> '[]' AND ({matches})", [.. patterns]);
     }
+
+    private sealed record UnsavedForm(string Owner, string Form, string Number, string Title, ImmutableArray<TypedField> Fields);
 }

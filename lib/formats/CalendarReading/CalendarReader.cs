@@ -1,8 +1,6 @@
 using System.Globalization;
 using Ical.Net.CalendarComponents;
-using NetworkBackend.ExternalCalendars;
-using NetworkBackend.Formats.Diff;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Formats.CalendarReading;

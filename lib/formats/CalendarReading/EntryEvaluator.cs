@@ -2,7 +2,6 @@ using Ical.Net;
 using Ical.Net.CalendarComponents;
 using Ical.Net.DataTypes;
 using Ical.Net.Evaluation;
-using NetworkBackend.ExternalCalendars;
 using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Weekly;
 

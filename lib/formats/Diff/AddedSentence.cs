@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Formats.Diff;

@@ -1,4 +1,3 @@
-using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Formats.Diff;

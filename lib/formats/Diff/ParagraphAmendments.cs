@@ -1,5 +1,5 @@
 using NetworkBackend.Formats.Diff.Merging;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Formats.Diff;
 

@@ -1,4 +1,3 @@
-using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Formats.Diff;

@@ -1,5 +1,4 @@
 using NetworkBackend.Formats.Diff.Merging;
-using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Formats.Diff;
 

@@ -1,4 +1,4 @@
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Formats.Diff;

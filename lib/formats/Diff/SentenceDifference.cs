@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Formats.Diff;
 

@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
-using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Formats.Diff;

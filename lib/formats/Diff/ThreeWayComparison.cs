@@ -1,5 +1,3 @@
-using NetworkBackend.Formats.PlainText;
-
 namespace NetworkBackend.Formats.Diff;
 
 /// <summary>How two concurrent edits changed a part of a text.</summary>

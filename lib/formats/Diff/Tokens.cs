@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Formats.Diff;
 

@@ -1,5 +1,3 @@
-using NetworkBackend.Formats.PlainText;
-
 namespace NetworkBackend.Formats.Diff;
 
 /// <summary>

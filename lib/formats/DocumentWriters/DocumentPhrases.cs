@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Consultations;
-using NetworkBackend.Formats.Diff;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Formats.DocumentWriters;
 

@@ -58,7 +58,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         var change = await AltTextChange.Prepare(Grains, Caller.System, new PictureId(picture), "Et fjell", default);
 
         await store.Write(
-            change.ValidateAndAddToDecision<PictureEvent>(Decision.AlreadySo, now).ExtraStatements!.Value,
+            change.ValidateAndAddToDecision<PictureEvent>(Decision.AlreadySo, now).Statements,
             now,
             default
         );

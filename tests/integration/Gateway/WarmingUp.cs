@@ -27,7 +27,7 @@ public class WarmingUp
         {
             var database = gateway.Services.GetRequiredService<IDatabase>();
             var pages = ActivatorUtilities.CreateInstance<PageWarmUp>(gateway.Services);
-            await gateway.Services.GetRequiredService<IGrainFactory>().HouseWatch.RelayPendingChanges(default);
+            await gateway.Services.GetRequiredService<IGrainFactory>().VenueChangeRelay.RelayPendingChanges(default);
             var before = await ReadTablesAtRest(database);
             gateway.CalledInterfaces.Clear();
 

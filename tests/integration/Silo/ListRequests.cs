@@ -49,7 +49,7 @@ internal static class ListRequests
     /// <summary>Every list, as those who ask for it do.</summary>
     public static readonly (Type By, string What, Func<IGrainFactory, Task> Ask)[] Asked =
     [
-        (typeof(IOpeningHoursQueries), "summaries", it => it.DoorQueries.ListSummaries(Owner, Noon, none)),
+        (typeof(IOpeningHoursQueries), "summaries", it => it.OpeningHoursQueries.ListSummaries(Owner, Noon, none)),
         (typeof(IProgrammeQueries), "today", it => it.ProgrammeQueries.GetToday(reader, Owner, none)),
         (typeof(IChangeQueries), "the last of some types", it =>
             it.ChangeQueries.GetLastPositionOfTypes(["centre.changed", "update.published"], none)
@@ -285,9 +285,9 @@ internal static class ListRequests
         (typeof(ISourceQueries), "of a centre, far on", it =>
             it.SourceQueries.List(reader, Owner, "src-00001500", PageSize, none)
         ),
-        (typeof(INewsImportQueries), "proposals", it => it.IntakeQueries.ListMergeProposals(reader, Owner, 0, PageSize, none)),
+        (typeof(INewsImportQueries), "proposals", it => it.NewsImportQueries.ListMergeProposals(reader, Owner, 0, PageSize, none)),
         (typeof(INewsImportQueries), "proposals, far on", it =>
-            it.IntakeQueries.ListMergeProposals(reader, Owner, 1500, PageSize, none)
+            it.NewsImportQueries.ListMergeProposals(reader, Owner, 1500, PageSize, none)
         ),
         (typeof(ISearchQueries), "as a member of networks", it =>
             it.SearchQueries.ListMatches(reader, new() { Words = "senter" }, null, PageSize, none)
@@ -305,7 +305,7 @@ internal static class ListRequests
         (typeof(IVersionQueries), "the last author", it =>
             it.VersionQueries.GetLastAuthor(leader, "centre", "o0500", none)
         ),
-        (typeof(IStaffTaskQueries), "all", it => it.WaitingQueries.List(reader, Owner, null, PageSize, none)),
+        (typeof(IStaffTaskQueries), "all", it => it.StaffTaskQueries.List(reader, Owner, null, PageSize, none)),
         StaffUpdates("page one", null),
         StaffUpdates("far back", null, new(Noon.AddMinutes(200), new("upd-00000200"))),
         StaffUpdates("published", UpdateStatus.Published),

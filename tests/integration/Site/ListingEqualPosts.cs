@@ -47,7 +47,7 @@ public class ListingEqualPosts(RunningGateway gateway)
     private async Task<string> Import(string title, string body)
     {
         var centre = await gateway.CreateCentre();
-        var intake = gateway.Services.GetRequiredService<IGrainFactory>().Intake(new(centre));
+        var intake = gateway.Services.GetRequiredService<IGrainFactory>().NewsImport(new(centre));
         var taken = await intake.ImportItem(
             new(new("src-equalposts00"), [$"guid:{centre}"], new("nb", title, body), null, null, false),
             CancellationToken.None

@@ -1,5 +1,5 @@
 using System.Text;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Pages;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Silo.Hosting;

@@ -19,7 +19,7 @@ public class OneTypePerName
             typeof(NetworkBackend.Web.Site),
             typeof(NetworkBackend.Lists.Rows.ImportedRow),
             typeof(NetworkBackend.Places.Place),
-            typeof(NetworkBackend.Shared.Texts.Difference),
+            typeof(Difference),
         }
             .SelectMany(it => it.Assembly.GetTypes())
             .Where(type =>

@@ -62,7 +62,7 @@ public class WhatKnowsWhat
         );
 
     [Theory]
-    [InlineData(typeof(NetworkBackend.Shared.Texts.Difference))]
+    [InlineData(typeof(Difference))]
     [InlineData(typeof(NetworkBackend.Html.HtmlSanitizer))]
     [InlineData(typeof(NetworkBackend.Lists.Rows.ImportedRow))]
     [InlineData(typeof(NetworkBackend.Places.Place))]

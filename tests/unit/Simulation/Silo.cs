@@ -100,7 +100,7 @@ internal sealed class UpdateActivation(
     public async Task<Answer> Carry(Command command, Op op)
     {
         Func<long, DateTimeOffset, System.Collections.Immutable.ImmutableArray<SharedEvent>>? first = null;
-        var outcome = await journal.Record(command, Decide, AppendExtras.None, CancellationToken.None);
+        var outcome = await journal.Record(command, Decide, CommandOptions.None, CancellationToken.None);
         return outcome.Succeeded
             ? new(null, outcome.Value, outcome.Position, outcome.Replayed)
             : new(outcome.Refusal, null, 0, false);

@@ -57,7 +57,7 @@ internal static class CentreJsonLd
     /// <summary>
     /// The hours of one date, so that public holidays are right. A closed day opens and closes at midnight.
     /// </summary>
-    private static IEnumerable<Dictionary<string, string>> HoursSpecificationsFor(NetworkBackend.OpenDoors.OpeningDay day)
+    private static IEnumerable<Dictionary<string, string>> HoursSpecificationsFor(NetworkBackend.OpeningHours.OpeningDay day)
     {
         var date = day.Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         return day.Openings.IsEmpty
@@ -66,7 +66,7 @@ internal static class CentreJsonLd
     }
 
     /// <summary>Search engines read 00:00 to 00:00 as closed, and 00:00 to 23:59 as open all day.</summary>
-    private static string FormatClosingTime(NetworkBackend.OpenDoors.Opening opening)
+    private static string FormatClosingTime(NetworkBackend.OpeningHours.Opening opening)
     {
         var clock = FormatTime(opening.Closes);
         return clock == "00:00" ? "23:59" : clock;

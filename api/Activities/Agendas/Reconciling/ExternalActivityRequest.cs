@@ -114,7 +114,7 @@ internal sealed record ExternalActivityRequest
     public bool Announce { get; init; }
 
     /// <summary>The public reason, if this request moves the activity. Default: a general sentence.</summary>
-    [StringLength(ShapeChangeLimits.Reason)]
+    [StringLength(ScheduleChangeLimits.Reason)]
     public string? Reason { get; init; }
 
     /// <summary>The id of an existing activity of the owner, which gets your id. You may keep sending it.</summary>

@@ -53,7 +53,7 @@ internal static class ContactRemovals
             RemovalRows.StaffTaskStatement(it, RestoreTaskTypes.Contacts, context.Stream, removal.AffectedIdsOrDates)
         );
         Decision<ActivityEvent> replaced = new PrivateLinkReplaced(seat.Id, context.Now);
-        return replaced with { ExtraStatements = [statement with { IsErasure = true }, .. tasks] };
+        return replaced with { Statements = [statement with { IsErasure = true }, .. tasks] };
     }
 
     /// <summary>A link with a new salt begins to work when it is next given to somebody.</summary>

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Formats.DocumentWriters.Markup;
 using NetworkBackend.Formats.DocumentWriters.Passages;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 

@@ -1,6 +1,6 @@
 using NetworkBackend.Formats.DocumentWriters;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Activities;

@@ -1,4 +1,4 @@
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Activities.Certificates;
 

@@ -142,6 +142,6 @@ internal sealed record OrganiserCommandChecks(
             ParticipantMail.Thanks,
             now
         );
-        return decision with { ExtraStatements = [.. decision.ExtraStatements ?? [], .. thanks] };
+        return decision with { Statements = [.. decision.Statements, .. thanks] };
     }
 }

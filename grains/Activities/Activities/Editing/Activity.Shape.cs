@@ -4,7 +4,6 @@ using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Activities;
@@ -153,7 +152,7 @@ internal sealed partial record Activity
         var ofDays = change.Days.SelectMany(it => new[] { it.Starts, it.Ends });
         Moment?[] times = [change.Starts, change.Ends, change.AddedDay?.Starts, .. ofDays];
         var isMistyped = times.Select(it => it?.Local?.Year ?? it?.Instant?.Year).Any(year => year is < 1000 or > 9000);
-        return isMistyped ? ActivityRefusals.MistypedYear : ShapeChangeFields.All.Check(change);
+        return isMistyped ? ActivityRefusals.MistypedYear : ScheduleChangeFields.All.Check(change);
     }
 
     /// <summary>It stays open once people have signed up, who may want to sign up again or bring others.</summary>

@@ -1,6 +1,6 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Offerings;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;

@@ -1,6 +1,6 @@
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Agendas;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Texts;
 

@@ -1,5 +1,5 @@
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Ids;
 using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Updates;

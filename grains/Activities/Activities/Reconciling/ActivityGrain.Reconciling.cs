@@ -1,5 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;

@@ -1,5 +1,5 @@
 using NetworkBackend.Formats.FeedParsing.Recognising;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Activities;
 

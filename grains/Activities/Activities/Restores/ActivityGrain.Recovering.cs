@@ -38,7 +38,7 @@ internal sealed partial class ActivityGrain
                 ParticipantMail.Reshaped,
                 Clock.Now()
             );
-            return decision with { ExtraStatements = [.. marks, .. mail] };
+            return decision with { Statements = [.. marks, .. mail] };
         }
     }
 

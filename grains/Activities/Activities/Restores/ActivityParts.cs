@@ -1,6 +1,4 @@
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Formats.Diff;
-using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Offerings;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Removals;
@@ -118,7 +116,7 @@ internal sealed class ActivityParts : IPublicParts<Activity, ActivityEvent>
         var placeholder = RemovalContext.PlaceholderReason;
         var stored =
             activity.ReasonHash == placeholder.Hash ? null : texts.GetValueOrDefault(activity.ReasonHash ?? "");
-        return new(FieldText.Reason, stored?.Body ?? "", Write) { EditableAs = ShapeChangeFields.Reason };
+        return new(FieldText.Reason, stored?.Body ?? "", Write) { EditableAs = ScheduleChangeFields.Reason };
 
         PartChange<ActivityEvent>? Write(PartWrite<Activity> write)
         {

@@ -10,13 +10,13 @@ internal sealed partial class ActivityGrain : IActivityWebhooks
     protected override Task<Outcome<Versioned<Activity>>> AppendDecision(
         Command command,
         Func<Activity, Decision<ActivityEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
     ) =>
         base.AppendDecision(
             command,
             it => RegistrationChanges.AddToDecision(Id, ErasablePlaces.MarkChanges(it, decide(it))),
-            extras,
+            options,
             cancellation
         );
 }

@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Agendas;
 

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Centres;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.OpeningHours;
 using NetworkBackend.Weekly;
 

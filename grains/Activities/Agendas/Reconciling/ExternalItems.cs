@@ -1,4 +1,4 @@
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Agendas;
 
@@ -123,6 +123,6 @@ internal static class ExternalItemDecisions
             )})
             """
         );
-        return decision with { ExtraStatements = [.. decision.ExtraStatements ?? [], statement] };
+        return decision with { Statements = [.. decision.Statements, statement] };
     }
 }

@@ -1,6 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Minutes.Reports;
 

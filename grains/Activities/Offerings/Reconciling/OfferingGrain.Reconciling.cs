@@ -128,7 +128,7 @@ internal sealed partial class OfferingGrain
     )
     {
         var decision = reconciler.Decide(command.By, plan, prepared: null).WithExternalId(reconciliation, IdText);
-        if (decision is { Events.IsEmpty: true, ExtraStatements: null, Refusal: null })
+        if (decision is { Events.IsEmpty: true, Statements.IsEmpty: true, Refusal: null })
         {
             return plan.ToResult(Committed.IsOff);
         }

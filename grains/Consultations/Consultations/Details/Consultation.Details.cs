@@ -1,6 +1,6 @@
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Networks;
 using NetworkBackend.Updates;
 

@@ -1,6 +1,6 @@
 using NetworkBackend.Formats.Diff;
 using NetworkBackend.Formats.Diff.Merging;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;

@@ -1,6 +1,6 @@
 using NetworkBackend.Formats.Diff.Merging;
 using NetworkBackend.Formats.Diff.Reviewing;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Consultations;
 

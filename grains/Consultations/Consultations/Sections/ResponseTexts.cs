@@ -1,5 +1,5 @@
 using System.Text;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Minutes;
 using NetworkBackend.Shared.Texts;
 

@@ -89,9 +89,9 @@ internal sealed partial record Consultation
     ) =>
         decision with
         {
-            ExtraStatements =
+            Statements =
             [
-                .. decision.ExtraStatements ?? [],
+                .. decision.Statements,
                 .. ErasedTexts.DeleteReplacedStatements(stream, hashes),
             ],
         };

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Consultations;
 

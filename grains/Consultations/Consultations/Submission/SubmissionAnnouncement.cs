@@ -1,6 +1,6 @@
 using NetworkBackend.Formats.DocumentWriters;
 using NetworkBackend.Formats.DocumentWriters.Markup;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Formats.FeedParsing.Recognising;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Html.Converting;
 
 namespace NetworkBackend.Sources.Recognising;

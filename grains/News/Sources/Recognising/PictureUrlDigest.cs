@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using System.Web;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Sources.Recognising;
 

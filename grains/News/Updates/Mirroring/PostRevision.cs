@@ -1,5 +1,5 @@
 using NetworkBackend.Files;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Updates;
 

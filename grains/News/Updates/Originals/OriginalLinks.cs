@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Updates;
 

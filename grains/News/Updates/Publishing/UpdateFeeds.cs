@@ -32,7 +32,7 @@ internal sealed partial class UpdateFeeds(
         IJournal<Update, UpdateEvent> journal,
         Command command,
         Func<Update, Decision<UpdateEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
     )
     {
@@ -41,7 +41,7 @@ internal sealed partial class UpdateFeeds(
             ImmutableArray<FeedId> changed = [],
                 unknown = [];
             Update? published = null;
-            var outcome = await journal.Record(command, Decide, extras, cancellation);
+            var outcome = await journal.Record(command, Decide, options, cancellation);
             if (outcome.Succeeded)
             {
                 await Task.WhenAll(changed.Where(watched.Contains).Select(NotifyWatchers));

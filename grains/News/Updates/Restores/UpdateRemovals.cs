@@ -174,7 +174,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         }
 
         Decision<UpdateEvent> erasure = new OriginalLinkErased(update.Hashes.Attached);
-        return erasure with { ExtraStatements = [OriginalLinks.DeleteRedirectsStatement(id)] };
+        return erasure with { Statements = [OriginalLinks.DeleteRedirectsStatement(id)] };
     }
 
     private static IEnumerable<Removal> RemovalsOfCoPublishers(Update update) =>
@@ -196,7 +196,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             context.Stream,
             detail: ""
         );
-        return withdrawal with { ExtraStatements = [task] };
+        return withdrawal with { Statements = [task] };
     }
 
     private static Decision<UpdateEvent> EndConsent(Update update, OrganisationId party) =>

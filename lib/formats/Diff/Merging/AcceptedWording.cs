@@ -1,5 +1,3 @@
-using NetworkBackend.Formats.PlainText;
-
 namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Finds out whether accepted amendments still stand in one text.</summary>

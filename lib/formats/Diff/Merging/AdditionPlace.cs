@@ -1,5 +1,3 @@
-using NetworkBackend.Formats.PlainText;
-
 namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Where the blocks that an amendment adds belong in the current text.</summary>

@@ -1,5 +1,3 @@
-using NetworkBackend.Formats.PlainText;
-
 namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>A block in two versions of a text. One side has several if it was split or joined.</summary>

@@ -1,5 +1,3 @@
-using NetworkBackend.Formats.PlainText;
-
 namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Collects changes to the blocks of a text, and writes the paragraphs that they affect.</summary>

@@ -1,5 +1,4 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Formats.Diff.Merging;
 

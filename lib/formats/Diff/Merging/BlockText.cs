@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html.Reading;
 
 namespace NetworkBackend.Formats.Diff.Merging;

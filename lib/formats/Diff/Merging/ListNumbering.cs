@@ -1,5 +1,3 @@
-using NetworkBackend.Formats.PlainText;
-
 namespace NetworkBackend.Formats.Diff.Merging;
 
 /// <summary>Reads and writes the numbers of lists.</summary>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Formats.Diff.Merging;
 

@@ -1,6 +1,5 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Formats.Diff.Merging;
-using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Formats.Diff.Reviewing;
 

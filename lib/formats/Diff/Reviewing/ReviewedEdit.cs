@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Consultations;
 using NetworkBackend.Formats.Diff.Merging;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Formats.Diff.Reviewing;
 

@@ -1,5 +1,4 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Formats.PlainText;
 using static NetworkBackend.Formats.Diff.Reviewing.SentenceComparison;
 
 namespace NetworkBackend.Formats.Diff.Reviewing;

@@ -1,6 +1,5 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Formats.Diff.Merging;
-using NetworkBackend.Formats.PlainText;
 using static NetworkBackend.Formats.Diff.Reviewing.SentenceComparison;
 
 namespace NetworkBackend.Formats.Diff.Reviewing;

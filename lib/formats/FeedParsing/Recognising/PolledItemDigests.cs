@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Formats.Diff;
 using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Formats.FeedParsing.Reading;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Formats.FeedParsing.Recognising;
 

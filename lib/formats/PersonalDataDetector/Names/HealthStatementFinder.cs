@@ -1,5 +1,4 @@
-using NetworkBackend.Formats.Diff;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.PersonalData;
 
 namespace NetworkBackend.Formats.PersonalDataDetector.Names;

@@ -140,7 +140,7 @@ public class InFeeds
             );
             await journal.Load(none);
             await journal
-                .Record(Does(Sagatun), it => it.Confirm(Editor(Sagatun), null, TestClock.Now), AppendExtras.None, none)
+                .Record(Does(Sagatun), it => it.Confirm(Editor(Sagatun), null, TestClock.Now), CommandOptions.None, none)
                 .Succeeds();
         }
 

@@ -182,7 +182,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         var centre = await gateway.CreateCentre();
         var hours = new { visits = "walk-in", address = "Strogata 1, 2317 Hamar" };
         await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*")).IsStatus(201);
-        await gateway.Services.GetRequiredService<IGrainFactory>().HouseWatch.RelayPendingChanges(default);
+        await gateway.Services.GetRequiredService<IGrainFactory>().VenueChangeRelay.RelayPendingChanges(default);
         return centre;
     }
 

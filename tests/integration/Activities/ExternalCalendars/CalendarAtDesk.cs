@@ -111,7 +111,7 @@ internal sealed class CalendarAtDesk(RunningGateway gateway, string centre, Visi
     public async Task<string[]> ReadTasks()
     {
         OrganisationId id = new(centre);
-        var queries = gateway.Services.GetRequiredService<IGrainFactory>().WaitingQueries;
+        var queries = gateway.Services.GetRequiredService<IGrainFactory>().StaffTaskQueries;
         var tasks = await queries.List(TestCaller.Leader(id), id, after: null, 100, default);
         return
         [
@@ -127,7 +127,7 @@ internal sealed class CalendarAtDesk(RunningGateway gateway, string centre, Visi
     /// <summary>Stops following, because the server is shared and would go on polling.</summary>
     public async ValueTask DisposeAsync()
     {
-        var calendar = gateway.Services.GetRequiredService<IGrainFactory>().FollowedCalendar(new(centre));
+        var calendar = gateway.Services.GetRequiredService<IGrainFactory>().ExternalCalendar(new(centre));
         await calendar.Unsubscribe(new(Caller.System, $"{Guid.NewGuid()}", ""), default);
         staff.Dispose();
         await Server.DisposeAsync();

@@ -48,7 +48,7 @@ public sealed class PollingACalendar(AgeingSessions gateway)
         gateway.Clock.Now += time;
         return gateway
             .Services.GetRequiredService<IGrainFactory>()
-            .FollowedCalendar(new(desk.Centre))
+            .ExternalCalendar(new(desk.Centre))
             .PollIfDue(default);
     }
 }

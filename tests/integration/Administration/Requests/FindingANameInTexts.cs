@@ -225,7 +225,7 @@ public class FindingANameInTexts(RunningGateway gateway)
             Exceptions = [new(day, Until: null, Times: [], Reason: $"{Name} er borte")],
         };
         var hours = Grains.Hours(new(centre));
-        await hours.SaveHours(ByEditorOf(centre), new(week, NetworkBackend.OpenDoors.Visits.WalkIn), default).Succeeds();
+        await hours.SaveHours(ByEditorOf(centre), new(week, NetworkBackend.OpeningHours.Visits.WalkIn), default).Succeeds();
         var created = await gateway.Operator.Post("/v1/offerings", ExampleItems.Of("offerings", centre)).IsStatus(201);
         var offering = Grains.Offering(new(created.Text("id")));
         var facts = (await offering.Get(Caller.Public, default)).Value!.Facts;

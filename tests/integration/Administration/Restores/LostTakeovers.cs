@@ -63,6 +63,6 @@ internal sealed class LostTakeovers(RestartedServer server, string owner)
             Published: null,
             IsHeld: false
         );
-        return server.Service<IGrainFactory>().Intake(new(owner)).ImportItem(item, default);
+        return server.Service<IGrainFactory>().NewsImport(new(owner)).ImportItem(item, default);
     }
 }

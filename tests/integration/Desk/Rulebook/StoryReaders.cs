@@ -19,7 +19,7 @@ internal sealed partial class StoryReaders(RunningGateway gateway, string stem, 
     public async Task ReadAfter(string step, int mailCount)
     {
         await Tests.Waiting.Until(IsOutboxEmpty);
-        await gateway.Services.GetRequiredService<IGrainFactory>().HouseWatch.RelayPendingChanges(default);
+        await gateway.Services.GetRequiredService<IGrainFactory>().VenueChangeRelay.RelayPendingChanges(default);
         foreach (var path in Pages)
         {
             using var visitor = await gateway.Visit(path);

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Consultations;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Architecture;
 

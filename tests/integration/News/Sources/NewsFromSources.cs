@@ -49,7 +49,7 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
                 TakenAs.New,
                 await Gateway
                     .Services.GetRequiredService<IGrainFactory>()
-                    .Intake(new(Centre))
+                    .NewsImport(new(Centre))
                     .ImportItem(
                         new(
                             id,

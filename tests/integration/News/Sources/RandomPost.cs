@@ -51,7 +51,7 @@ internal sealed class RandomPost(RunningGateway gateway, string centre, int numb
             _published,
             IsHeld: number % 4 == 3
         );
-        await gateway.Services.GetRequiredService<IGrainFactory>().Intake(new(centre)).ImportItem(item, default);
+        await gateway.Services.GetRequiredService<IGrainFactory>().NewsImport(new(centre)).ImportItem(item, default);
         var known = await gateway
             .Services.GetRequiredService<KnownItems>()
             .UpdateIdsByKey(new(centre), item.Keys, default);

@@ -1,5 +1,4 @@
 using NetworkBackend.Centres;
-using NetworkBackend.CrisisHelp;
 using NetworkBackend.OpeningHours;
 using NetworkBackend.Weekly;
 using SetClock = NetworkBackend.Tests.Silo.SetClock;

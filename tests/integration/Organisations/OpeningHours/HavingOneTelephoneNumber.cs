@@ -104,7 +104,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         await kari.Press("Lagre", ("om", "Vi baker."));
         Assert.Equal((First, Second), await Numbers(centre));
 
-        await new Attention.Desk.TaskFollower(gateway).Follow(centre, "hours.contact", "Hvilket telefonnummer");
+        await new Notifications.Desk.TaskFollower(gateway).Follow(centre, "hours.contact", "Hvilket telefonnummer");
         await kari.Open($"/desk/{centre}");
         await kari.Follow("To telefonnummer");
         await kari.Press(right);

@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Tests.OpeningHours;
 

@@ -33,7 +33,7 @@ internal sealed partial class MarkedStory
             activity.ChangeFormatScheduleOrCancel(
                 By(),
                 null,
-                markers.Fill(ShapeChangeFields.All, To(ActivityShape.Postponed)),
+                markers.Fill(ScheduleChangeFields.All, To(ActivityShape.Postponed)),
                 isDryRun: false,
                 default
             )
@@ -42,7 +42,7 @@ internal sealed partial class MarkedStory
             activity.ChangeFormatScheduleOrCancel(
                 By(),
                 null,
-                markers.Fill(ShapeChangeFields.All, To(ActivityShape.Physical)),
+                markers.Fill(ScheduleChangeFields.All, To(ActivityShape.Physical)),
                 isDryRun: false,
                 default
             )

@@ -143,7 +143,7 @@ public class MatchingEntries
         );
 
         Assert.IsType<CalendarStopped>(Assert.Single(repeated.Events));
-        Assert.True(Assert.Single(repeated.ExtraStatements!.Value).IsErasure);
+        Assert.True(Assert.Single(repeated.Statements).IsErasure);
     }
 
     [Fact]
@@ -225,7 +225,7 @@ public class MatchingEntries
         );
 
         Assert.Empty(repeated.Events);
-        Assert.True(Assert.Single(repeated.ExtraStatements!.Value).IsErasure);
+        Assert.True(Assert.Single(repeated.Statements).IsErasure);
     }
 
     [Fact]

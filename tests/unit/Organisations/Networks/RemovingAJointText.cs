@@ -26,7 +26,7 @@ public class RemovingAJointText
         var removed = shown.With(shown.RemoveNetwork(network, "hash").Events);
         var editor = TestCaller.Editor(shown.Owner);
 
-        var erasure = Assert.Single(removed.AcknowledgeNetworkRemoval(editor, network, Stream).ExtraStatements!.Value);
+        var erasure = Assert.Single(removed.AcknowledgeNetworkRemoval(editor, network, Stream).Statements);
 
         Assert.True(erasure.ErasesTextWithHash!("hash"));
         Assert.NotNull(

@@ -69,10 +69,7 @@ public class BeginningAStream
             grain.Journal.Record(
                 new(Caller.System, $"take-{who}", ""),
                 decide ?? (it => it.Take(who)),
-                AppendExtras.None with
-                {
-                    IsLikelyFirstAppend = true,
-                },
+                CommandOptions.IsLikelyFirstAppend,
                 CancellationToken.None
             )
         );

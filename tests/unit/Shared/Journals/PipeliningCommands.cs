@@ -182,7 +182,7 @@ public class PipeliningCommands
             _grain.Journal.Record(
                 new(Callers.Caller.System, "take-a", ""),
                 it => it.Take("a"),
-                AppendExtras.None,
+                CommandOptions.None,
                 impatience.Token
             )
         );

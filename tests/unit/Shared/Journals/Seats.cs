@@ -81,7 +81,7 @@ internal sealed class SeatsGrain(
             Journal.Record(
                 new(Caller.System, command ?? $"take-{who}", fingerprint, expected),
                 it => it.Take(who),
-                AppendExtras.None,
+                CommandOptions.None,
                 CancellationToken.None
             )
         );

@@ -117,7 +117,7 @@ public class WakingUp
             await grain.Journal.Record(
                 new(Callers.Caller.System, $"{i}", ""),
                 _ => new SeatTaken("x"),
-                AppendExtras.None,
+                CommandOptions.None,
                 CancellationToken.None
             );
         }
@@ -137,7 +137,7 @@ public class TakingSnapshots
             await grain.Journal.Record(
                 new(Callers.Caller.System, $"{i}", ""),
                 _ => new SeatTaken("x"),
-                AppendExtras.None,
+                CommandOptions.None,
                 CancellationToken.None
             );
         }

@@ -1,7 +1,7 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Formats.Diff;
 using NetworkBackend.Formats.Diff.Merging;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Tests.Texts;
 

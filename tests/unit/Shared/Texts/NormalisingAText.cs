@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 
 namespace NetworkBackend.Tests.Texts;
 

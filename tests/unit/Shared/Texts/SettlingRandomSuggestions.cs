@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using NetworkBackend.Consultations;
 using NetworkBackend.Formats.Diff;
 using NetworkBackend.Formats.Diff.Merging;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Tests.Faults;
 

@@ -1,5 +1,5 @@
 using NetworkBackend.Formats.Diff;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Texts;

@@ -5,7 +5,7 @@ using DocumentFormat.OpenXml.Wordprocessing;
 using NetworkBackend.Consultations;
 using NetworkBackend.Formats.Diff;
 using NetworkBackend.Formats.DocumentWriters;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Html;
 using NetworkBackend.Html.Converting;
 using NetworkBackend.Html.Footnotes;

@@ -12,9 +12,9 @@ internal abstract class Mistaken<TState, TEvent>(IJournal<TState, TEvent> journa
     public virtual Task<Outcome<Versioned<TState>>> Record(
         Command command,
         Func<TState, Decision<TEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
-    ) => journal.Record(command, decide, extras, cancellation);
+    ) => journal.Record(command, decide, options, cancellation);
 
     public Task<TState> ReadStateAtVersion(long version, CancellationToken cancellation) =>
         journal.ReadStateAtVersion(version, cancellation);
@@ -44,12 +44,12 @@ internal sealed class Hasty<TState, TEvent>(IJournal<TState, TEvent> journal) : 
     public override async Task<Outcome<Versioned<TState>>> Record(
         Command command,
         Func<TState, Decision<TEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
     )
     {
         TaskCompletionSource<Outcome<Versioned<TState>>> no = new();
-        var recording = base.Record(command, Decide, extras, cancellation);
+        var recording = base.Record(command, Decide, options, cancellation);
         return await await Task.WhenAny(no.Task, recording);
 
         Decision<TEvent> Decide(TState state)
@@ -73,13 +73,13 @@ internal sealed class ReExecuting<TState, TEvent>(IJournal<TState, TEvent> journ
     public override Task<Outcome<Versioned<TState>>> Record(
         Command command,
         Func<TState, Decision<TEvent>> decide,
-        AppendExtras extras,
+        CommandOptions options,
         CancellationToken cancellation
     ) =>
         base.Record(
             _seen.Add(command.Id) ? command : command with { Id = $"{command.Id}#{_seen.Count}" },
             decide,
-            extras,
+            options,
             cancellation
         );
 }

@@ -6,6 +6,7 @@ using NetworkBackend.OpeningHours;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpeningHours;
+using NetworkBackend.Web.Desk.Organisations.CrisisHelp;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;

@@ -1,5 +1,4 @@
 using NetworkBackend.Formats.Diff;
-using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Web.Desk.Comparisons;
 

@@ -2,10 +2,9 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using NetworkBackend.Formats.Diff;
 using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Formats.FeedParsing.Reading.Markup;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Formats.FeedParsing.Reading.Formats;

@@ -16,7 +16,7 @@ internal sealed class TaskFollower(RunningGateway gateway)
     public async Task Follow(string centre, string type, string subject, string role = "leader")
     {
         OrganisationId organisation = new(centre);
-        var queries = gateway.Services.GetRequiredService<IGrainFactory>().WaitingQueries;
+        var queries = gateway.Services.GetRequiredService<IGrainFactory>().StaffTaskQueries;
         var tasks = await queries.List(TestCaller.Leader(organisation), organisation, after: null, 100, default);
         var task = tasks.Value.FirstOrDefault(it => it.Type == type);
         Assert.True(task is not null, $"No {type} among {string.Join(", ", tasks.Value.Select(it => it.Type))}");

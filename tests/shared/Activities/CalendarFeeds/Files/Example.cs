@@ -1,6 +1,5 @@
 using System.Globalization;
 using NetworkBackend.Api.CalendarFeeds;
-using NetworkBackend.Tests.Deadlines;
 
 namespace NetworkBackend.Tests.CalendarFeeds.Files;
 

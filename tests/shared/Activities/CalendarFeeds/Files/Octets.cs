@@ -1,5 +1,4 @@
 using System.Text;
-using NetworkBackend.Tests.Deadlines;
 
 namespace NetworkBackend.Tests.CalendarFeeds.Files;
 

@@ -1,5 +1,4 @@
 using NetworkBackend.Api.CalendarFeeds;
-using NetworkBackend.Tests.Deadlines;
 
 namespace NetworkBackend.Tests.CalendarFeeds.Files;
 

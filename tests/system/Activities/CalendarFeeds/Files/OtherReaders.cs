@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json;
-using NetworkBackend.Tests.Deadlines;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.CalendarFeeds.Files;

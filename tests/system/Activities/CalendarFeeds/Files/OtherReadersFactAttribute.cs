@@ -1,4 +1,3 @@
-using NetworkBackend.Tests.Deadlines;
 
 namespace NetworkBackend.Tests.CalendarFeeds.Files;
 

@@ -4,7 +4,6 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Api.CalendarFeeds;
 using NetworkBackend.Api.Offerings;
 using NetworkBackend.Offerings;
-using NetworkBackend.Tests.Deadlines;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Web.Words;
 using NetworkBackend.Weekly;

@@ -2,7 +2,7 @@ using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Formats.FeedParsing.Reading;
 using NetworkBackend.Formats.FeedParsing.Reading.Formats;
 using NetworkBackend.Formats.FeedParsing.Recognising;
-using NetworkBackend.Formats.PlainText;
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Sources.WordPress;
 
 namespace NetworkBackend.Tests.Sources.Cleaning;

@@ -58,7 +58,7 @@ internal static class ActivityForm
             )
             .BeginFold(Form.Unplaced)
             .AddFields(new ScheduleFields(request, activity).Fields)
-            .Add(Field.ForDeclaredText(ShapeChangeFields.Reason, words.WhyTold, "grunn") with { IsRequired = false })
+            .Add(Field.ForDeclaredText(ScheduleChangeFields.Reason, words.WhyTold, "grunn") with { IsRequired = false })
             .Add(networks?.SingleChoiceField(request.Context, profile.Network), (activityProfile, submittedRequest) =>
                 activityProfile with
                 {
@@ -182,7 +182,7 @@ internal static class ActivityForm
             };
         }
 
-        var reason = Field.ForDeclaredText(ShapeChangeFields.Reason, words.LastReason, "siste-grunn", activity?.Reason);
+        var reason = Field.ForDeclaredText(ScheduleChangeFields.Reason, words.LastReason, "siste-grunn", activity?.Reason);
         var kinds = Field.EnumOptions<ActivityKind>(at.Site.Words.DisplayName);
         var shares =
             from centre in activity is null ? [] : ActivitySeats.CentresWithShareField(activity)

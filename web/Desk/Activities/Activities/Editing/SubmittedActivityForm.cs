@@ -96,14 +96,14 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
     {
         get
         {
-            var why = Request.ReadLine("grunn", ShapeChangeLimits.Reason);
+            var why = Request.ReadLine("grunn", ScheduleChangeLimits.Reason);
             if (why.Length > 0 && !ChangeQuestion.IsAnsweredAsCorrection(Request))
             {
                 return why;
             }
 
             var isCorrected = StoredActivity?.Reason is not null && IsInputChanged("siste-grunn");
-            return isCorrected ? Request.ReadLine("siste-grunn", ShapeChangeLimits.Reason) : "";
+            return isCorrected ? Request.ReadLine("siste-grunn", ScheduleChangeLimits.Reason) : "";
         }
     }
 

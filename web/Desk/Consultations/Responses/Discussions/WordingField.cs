@@ -4,7 +4,6 @@ using Microsoft.AspNetCore.Http;
 using NetworkBackend.Consultations;
 using NetworkBackend.Formats.Diff;
 using NetworkBackend.Formats.Diff.Merging;
-using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;

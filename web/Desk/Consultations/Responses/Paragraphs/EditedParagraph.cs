@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Formats.Diff;
 using NetworkBackend.Formats.Diff.Merging;
-using NetworkBackend.Formats.PlainText;
 
 namespace NetworkBackend.Web.Desk.Responses.Paragraphs;
 

@@ -1,7 +1,6 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Formats.Diff;
 using NetworkBackend.Formats.Diff.Merging;
-using NetworkBackend.Formats.PlainText;
 using NetworkBackend.Html;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Responses.Outlines;

@@ -1,8 +1,7 @@
 using System.Globalization;
-using NetworkBackend.Formats.Diff;
 using NetworkBackend.Outcomes;
 
-namespace NetworkBackend.Formats.PlainText;
+namespace NetworkBackend.Formats.Prose;
 
 /// <summary>The refusals for texts and positions in them. Their codes are public and never change.</summary>
 internal static class TextRefusals

@@ -1,6 +1,4 @@
-using NetworkBackend.Formats.Diff;
-
-namespace NetworkBackend.Formats.PlainText;
+namespace NetworkBackend.Formats.Prose;
 
 /// <summary>Checks the UTF-16 code units of texts.</summary>
 internal static class Characters

@@ -1,8 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Formats.Diff;
 
-namespace NetworkBackend.Formats.PlainText;
+namespace NetworkBackend.Formats.Prose;
 
 /// <summary>Derives fingerprints and ids from texts, so that the same text gives the same id after a crash.</summary>
 internal static class Digest

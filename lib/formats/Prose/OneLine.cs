@@ -1,7 +1,6 @@
 using System.Globalization;
-using NetworkBackend.Formats.Diff;
 
-namespace NetworkBackend.Formats.PlainText;
+namespace NetworkBackend.Formats.Prose;
 
 /// <summary>Validates texts of one line, such as titles.</summary>
 internal static class OneLine

@@ -1,8 +1,7 @@
 using System.Text;
-using NetworkBackend.Formats.Diff;
 using NetworkBackend.Outcomes;
 
-namespace NetworkBackend.Formats.PlainText;
+namespace NetworkBackend.Formats.Prose;
 
 /// <summary>
 /// A jointly written text in its normal form, in which it is stored, compared and signed: Unicode NFC, line feeds, no

@@ -1,6 +1,4 @@
-using NetworkBackend.Formats.Diff;
-
-namespace NetworkBackend.Formats.PlainText;
+namespace NetworkBackend.Formats.Prose;
 
 /// <summary>
 /// Chooses the program's own phrases by language, so that each stands in one place in all languages. Bokmål is for
