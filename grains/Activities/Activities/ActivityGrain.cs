@@ -148,7 +148,59 @@ internal sealed partial class ActivityGrain(
         );
     }
 
+    /// <summary>Every decision passes here, so none can change a seat unreported, or a place unmarked.</summary>
+    protected override async Task<Outcome<Versioned<Activity>>> AppendDecision(
+        Command command,
+        Func<Activity, Decision<ActivityEvent>> decide,
+        CommandOptions options,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await base.AppendDecision(
+            command,
+            it => RegistrationChanges.AddToDecision(Id, ErasablePlaces.MarkChanges(it, decide(it))),
+            options,
+            cancellation
+        );
+
+        // Organisers' changes can queue mail to participants, which must not wait for the outbox as well.
+        var waitsForOutbox = options.HasFlag(CommandOptions.WaitsForOutbox);
+        if (waitsForOutbox && outcome is { Succeeded: true, Value.State.Seats.All.IsEmpty: false })
+        {
+            WakeMailer();
+        }
+
+        return outcome;
+    }
+
     /// <summary>The path of organisers' commands. Sign-ups have their own, which looks nothing up.</summary>
+    /// <param name="checks">Given by a command that names organisations, or whose decision needs the venues.</param>
+    private async Task<Outcome<ActivityView>> ExecuteAsOrganiser(
+        Command command,
+        Func<Activity, Decision<ActivityEvent>> decide,
+        CancellationToken cancellation,
+        OrganiserCommandChecks? checks = null,
+        CommandOptions options = CommandOptions.None,
+        ErasureSearch<Activity, ActivityEvent>? erasure = null
+    )
+    {
+        checks ??= await LoadOrganiserCommandChecks(command.By, [], cancellation);
+        return await Execute(
+            command,
+            it => checks.EnforceAndAddNotifications(it, decide(it), Clock.Now()),
+            BuildView,
+            cancellation,
+            options | CommandOptions.WaitsForOutbox,
+            erasure
+        );
+    }
+
+    private async Task<ActivityView> BuildView(Versioned<Activity> current, Caller by, CancellationToken cancellation)
+    {
+        var reason = await LoadReasonText(current.State, cancellation);
+        return ActivityViews.Of(Id, current.State, reason, by);
+    }
+
     private async Task<Outcome<ActivityView>> RecordOrganiserCommand(
         Command command,
         Func<Activity, Decision<ActivityEvent>> decide,
