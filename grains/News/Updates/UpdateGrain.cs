@@ -31,21 +31,13 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Get(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        var viewer = await LoadViewer(by, cancellation);
-        var durable = Journal.LastCommit;
-        return CheckVisible(viewer) is { } refusal
-            ? refusal
-            : await history.LoadViewForCaller(Id, durable, by, cancellation);
+        var visible = await ReadIfVisible(by, cancellation);
+        return await visible.Then(it => LoadView(it, by, cancellation));
     }
 
-    /// <summary>
-    /// Nearly every draft has a new id, so reading its stream first would cost a round trip to the database for
-    /// nothing.
-    /// </summary>
     async Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context)
     {
-        if (context.MethodName != nameof(CreateDraft))
+        if (!context.InterfaceMethod.IsDefined(typeof(CreatesGrainAttribute), inherit: false))
         {
             await Journal.Load(CancellationToken.None);
         }
@@ -64,12 +56,7 @@ internal sealed partial class UpdateGrain(
 
         var context = await lookup.LoadPublisherContext(update.Owner, [], update.Hashes.Networks, cancellation);
         Command command = new(update.SystemEditor, $"{Id}@{update.PublishAt:O}", "");
-        await RecordAndView(
-            command,
-            (it, _) => it.PublishIfScheduledTimeReached(context, Clock.Now()),
-            AppendExtras.None,
-            cancellation
-        );
+        await Execute(command, (it, _) => it.PublishIfScheduledTimeReached(context, Clock.Now()), cancellation);
     }
 
     protected override Task<Outcome<Versioned<Update>>> AppendDecision(
@@ -77,12 +64,45 @@ internal sealed partial class UpdateGrain(
         Func<Update, Decision<UpdateEvent>> decide,
         CommandOptions options,
         CancellationToken cancellation
-    ) => feeds.RecordWithFeedEntries(Id, Journal, command, decide, options, cancellation);
+    ) => feeds.AppendWithFeedEntries(Id, Journal, command, decide, options, cancellation);
 
     protected override void OnCommitted(Decision<UpdateEvent> decision)
     {
         history.CacheTexts(decision.Texts);
+        history.EvictErasedComments(decision.Events);
         base.OnCommitted(decision);
+    }
+
+    /// <summary>Carries out a command that depends on the caller's relation to the update, and returns their view.</summary>
+    private async Task<Outcome<UpdateView>> Execute(
+        Command command,
+        Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
+        CancellationToken cancellation,
+        CommandOptions options = CommandOptions.None,
+        ErasureSearch<Update, UpdateEvent>? erasure = null
+    )
+    {
+        var viewer = await LoadViewer(command.By, cancellation);
+        var outcome = await Execute(command, it => decide(it, viewer), LoadView, cancellation, options, erasure);
+        if (outcome.Refusal is { Kind: RefusalKind.Stale } stale && command.Expected > 0)
+        {
+            return stale with { Since = await history.ChangesSince(command.Expected.Value, cancellation) };
+        }
+
+        return outcome;
+    }
+
+    private Task<UpdateView> LoadView(Versioned<Update> update, Caller by, CancellationToken cancellation) =>
+        history.LoadViewForCaller(Id, update, by, cancellation);
+
+    private async Task<Outcome<Versioned<Update>>> ReadIfVisible(Caller by, CancellationToken cancellation)
+    {
+        await Read(cancellation);
+        var viewer = await LoadViewer(by, cancellation);
+
+        // The state that the viewer was looked up for, which can be newer than the one that was read.
+        var current = Journal.LastCommit;
+        return current.State.CheckVisible(viewer) is { } refusal ? refusal : current;
     }
 
     private Refusal? CheckVisible(UpdateViewer viewer)

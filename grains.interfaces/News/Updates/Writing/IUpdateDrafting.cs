@@ -7,7 +7,7 @@ namespace NetworkBackend.Updates;
 public interface IUpdateDrafting : IGrainWithStringKey
 {
     /// <summary>Creates the update as <c>draft</c>, or as <c>inviting</c> if other centres are invited.</summary>
-    [Alias("create-draft")]
+    [Alias("create-draft"), CreatesGrain]
     Task<Outcome<UpdateView>> CreateDraft(Command command, UpdateDraft draft, CancellationToken cancellation);
 
     /// <summary>

@@ -48,7 +48,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
 
             var postHistory = await lookup.LoadPostHistory(Id, cancellation);
             var plan = await originals.PlanComparison(postHistory, after, OriginalOf(news), cancellation);
-            return plan with { Extras = plan.Extras with { Texts = [.. texts, .. plan.Extras.Texts] } };
+            return new(plan, AppendExtras.SkipIfNoEvents with { Texts = [.. texts] });
         }
     }
 
@@ -271,7 +271,10 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         {
             var postHistory = await lookup.LoadPostHistory(Id, cancellation);
             return postHistory.HasStoppedFollowing
-                ? await originals.PlanComparison(postHistory, before, original, cancellation)
+                ? new(
+                    await originals.PlanComparison(postHistory, before, original, cancellation),
+                    AppendExtras.SkipIfNoEvents
+                )
                 : new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
     }

@@ -7,14 +7,12 @@ namespace NetworkBackend.Updates;
 /// </summary>
 internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup, TimeProvider clock) : IScoped
 {
-    private static readonly ErasurePlan<UpdateEvent> nothing = new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
-
     /// <summary>
     /// Records a version that the update does not take, and hides the update if that has lost something.
     /// </summary>
     /// <param name="postHistory">Who wrote what in the update.</param>
     /// <param name="update">Its state, with the events that precede these.</param>
-    public async Task<ErasurePlan<UpdateEvent>> PlanComparison(
+    public async Task<Decision<UpdateEvent>> PlanComparison(
         PostHistory postHistory,
         Update update,
         ReadOriginal current,
@@ -23,7 +21,7 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
     {
         if (!update.MayShowText || current.Content.Texts.IsEmpty)
         {
-            return nothing;
+            return Decision.AlreadySo;
         }
 
         var comparison = await LoadComparison(postHistory, update, current, cancellation);
@@ -33,24 +31,19 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
             comparison is { IsSameForm: true, Before: { } before } && OriginalComparison.AreSame(before, kept);
         if (isKnown && !hasLost)
         {
-            return nothing;
+            return Decision.AlreadySo;
         }
 
         var (hashes, texts) = UpdateTexts.ToHashesAndTexts(kept);
         var reading = current.Reading;
-        Decision<UpdateEvent> recorded = new OriginalChanged(
-            current.Writer,
-            hashes,
-            reading.IsSummary,
-            reading.WasSummary
-        );
+        OriginalChanged changed = new(current.Writer, hashes, reading.IsSummary, reading.WasSummary);
+        var recorded = Decision.Of<UpdateEvent>(changed).Storing(texts);
         if (!hasLost)
         {
-            return new(recorded, AppendExtras.SkipIfNoEvents with { Texts = texts });
+            return recorded;
         }
 
-        var extras = AppendExtras.SkipIfNoEvents with { Texts = texts.Add(Update.ComparisonReason) };
-        return new(recorded.Then(_ => update.HideForComparison(clock.Now())), extras);
+        return recorded.Then(_ => update.HideForComparison(clock.Now())).Storing(Update.ComparisonReason);
     }
 
     private async Task<OriginalComparison> LoadComparison(

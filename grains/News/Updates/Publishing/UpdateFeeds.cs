@@ -14,20 +14,11 @@ internal sealed partial class UpdateFeeds(
     ILogger<UpdateFeeds> log
 ) : IScoped
 {
-    /// <summary>
-    /// Ends an attempt until the sort keys are read, and reaches no caller. An empty decision would store the command's
-    /// id, so that the next attempt counted as a repetition.
-    /// </summary>
-    private static readonly Refusal sortKeysNotRead = UpdateRefusals.WrittenMeanwhile with
-    {
-        Detail = "The update's position in its feeds has not been read yet.",
-    };
-
     private static readonly TimeSpan maxWaitForFeed = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<(FeedId Feed, DateTimeOffset Published), long> _sortKeys = [];
 
-    public async Task<Outcome<Versioned<Update>>> RecordWithFeedEntries(
+    public async Task<Outcome<Versioned<Update>>> AppendWithFeedEntries(
         UpdateId id,
         IJournal<Update, UpdateEvent> journal,
         Command command,
@@ -36,63 +27,27 @@ internal sealed partial class UpdateFeeds(
         CancellationToken cancellation
     )
     {
-        while (true)
+        ImmutableArray<FeedId> changed = [];
+        var outcome = await journal.Record(command, DecideWithEntries, options, cancellation);
+        if (outcome.Succeeded)
         {
-            ImmutableArray<FeedId> changed = [],
-                unknown = [];
-            Update? published = null;
-            var outcome = await journal.Record(command, Decide, options, cancellation);
-            if (outcome.Succeeded)
+            await Task.WhenAll(changed.Where(watched.Contains).Select(NotifyWatchers));
+        }
+
+        return outcome;
+
+        Decision<UpdateEvent> DecideWithEntries(Update before)
+        {
+            changed = [];
+            var decision = decide(before);
+            if (decision.Refusal is not null || decision.Events.IsDefaultOrEmpty)
             {
-                await Task.WhenAll(changed.Where(watched.Contains).Select(NotifyWatchers));
+                return decision;
             }
 
-            if (outcome.Succeeded || unknown.IsEmpty)
-            {
-                return outcome;
-            }
-
-            foreach (var feed in unknown)
-            {
-                _sortKeys[(feed, published!.Published!.Value)] = await entries.SortKeyForOldImport(
-                    feed,
-                    published.Published.Value,
-                    cancellation
-                );
-            }
-
-            Decision<UpdateEvent> Decide(Update before)
-            {
-                changed = [];
-                unknown = [];
-                var decision = decide(before);
-                if (decision.Refusal is not null || decision.Events.IsDefaultOrEmpty)
-                {
-                    return decision;
-                }
-
-                var after = before.With(decision.Events);
-                published = after;
-                changed = [.. FeedChanges.DeriveEvents(id, before, after, 0, default).Select(it => it.Feed)];
-                if (changed.IsEmpty)
-                {
-                    return decision;
-                }
-
-                // The position among older entries is read before the append, so that other appends do not wait for the
-                // query.
-                var late = after.IsBackdated ? after.Feeds.Except(before.Feeds) : [];
-                unknown = [.. late.Where(feed => !_sortKeys.ContainsKey((feed, after.Published!.Value)))];
-                if (!unknown.IsEmpty)
-                {
-                    return sortKeysNotRead;
-                }
-
-                var stands = after.IsBackdated
-                    ? late.ToDictionary(feed => feed, feed => _sortKeys[(feed, after.Published!.Value)])
-                    : null;
-                return FeedChanges.AddFeedEventsToDecision(id, before, decision, stands);
-            }
+            var after = before.With(decision.Events);
+            changed = [.. FeedChanges.DeriveEvents(id, before, after, 0, default).Select(it => it.Feed)];
+            return changed.IsEmpty ? decision : AddEntries(id, before, after, decision, cancellation);
         }
     }
 
@@ -106,6 +61,44 @@ internal sealed partial class UpdateFeeds(
         catch (Exception e) when (e is not OutOfMemoryException)
         {
             NotHeard(e, feed);
+        }
+    }
+
+    private Decision<UpdateEvent> AddEntries(
+        UpdateId id,
+        Update before,
+        Update after,
+        Decision<UpdateEvent> decision,
+        CancellationToken cancellation
+    )
+    {
+        if (!after.IsBackdated)
+        {
+            return FeedChanges.AddFeedEventsToDecision(id, before, decision);
+        }
+
+        // The position among older entries is read before the append, so that other appends do not wait for the query.
+        var published = after.Published!.Value;
+        var entered = after.Feeds.Except(before.Feeds);
+        ImmutableArray<FeedId> unread = [.. entered.Where(feed => !_sortKeys.ContainsKey((feed, published)))];
+        if (!unread.IsEmpty)
+        {
+            return Decision<UpdateEvent>.After(() => ReadSortKeys(unread, published, cancellation));
+        }
+
+        var sortKeys = entered.ToDictionary(feed => feed, feed => _sortKeys[(feed, published)]);
+        return FeedChanges.AddFeedEventsToDecision(id, before, decision, sortKeys);
+    }
+
+    private async Task ReadSortKeys(
+        ImmutableArray<FeedId> feeds,
+        DateTimeOffset published,
+        CancellationToken cancellation
+    )
+    {
+        foreach (var feed in feeds)
+        {
+            _sortKeys[(feed, published)] = await entries.SortKeyForOldImport(feed, published, cancellation);
         }
     }
 

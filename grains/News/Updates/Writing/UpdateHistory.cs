@@ -303,6 +303,17 @@ internal sealed class UpdateHistory(
         return [.. found];
     }
 
+    /// <summary>Removes the comments that a command has erased from the cache. The state does not list them.</summary>
+    public void EvictErasedComments(ImmutableArray<UpdateEvent> events)
+    {
+        foreach (var redaction in events.OfType<TextsRedacted>().Where(it => it.OfAnswers is true))
+        {
+            // A repeated command is decided anew, but erases nothing.
+            var shown = journal.LastCommit.State.AnswerComments.Select(it => it.Hash);
+            texts.EvictFromCache(redaction.Hashes.Except(shown));
+        }
+    }
+
     /// <summary>Removes erased texts from the cache.</summary>
     public void EvictTexts(IEnumerable<string> hashes) => texts.EvictFromCache(hashes);
 
