@@ -136,6 +136,12 @@ internal sealed partial record Consultation
             .WithFallbackRefusal(CommandTextFields.ResponseReason.Check(reason));
     }
 
+    /// <summary>A hidden op-ed gets the same refusal as an unknown id.</summary>
+    public Refusal? CheckCanRead(Caller by) =>
+        State == ConsultationState.Unknown || IsHiddenFrom(by) ? ConsultationRefusals.NotFound : null;
+
+    public Refusal? CheckCanReadResponse(Caller by) => CheckCanRead(by) ?? Response.CheckCanRead(by);
+
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
     public Refusal? CheckCanSubmit(Caller by, DateTimeOffset now) => Response.CheckCanSubmit(WorkContextFor(by, now));
 

@@ -30,24 +30,23 @@ internal sealed partial class ConsultationGrain(
 
     public async Task<Outcome<ConsultationView>> Get(Caller by, CancellationToken cancellation)
     {
-        if (await LoadCurrent(cancellation) is not { } current || current.State.IsHiddenFrom(by))
-        {
-            return ConsultationRefusals.NotFound;
-        }
-
-        return await BuildView(current, by, cancellation);
+        var current = await Read(cancellation);
+        return current.State.CheckCanRead(by) is { } refusal ? refusal : await BuildView(current, by, cancellation);
     }
 
-    public async Task<Outcome<ResponseView>> GetResponse(Caller by, CancellationToken cancellation) =>
-        CheckCanReadResponse(by) is { } refusal
+    public async Task<Outcome<ResponseView>> GetResponse(Caller by, CancellationToken cancellation)
+    {
+        var current = await Read(cancellation);
+        return current.State.CheckCanReadResponse(by) is { } refusal
             ? refusal
-            : await views.BuildView(Id, Journal.LastCommit, by, cancellation);
+            : await BuildResponseView(current, by, cancellation);
+    }
 
     protected override Task RecordDueEvents(CancellationToken cancellation)
     {
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
         Command command = new(Caller.System, $"{Id}:due@{Journal.LastCommit.Version}", "");
-        return Record(command, it => it.ApplyDueSteps(Clock.Now()), AppendExtras.SkipIfNoEvents, cancellation);
+        return Execute(command, it => it.ApplyDueSteps(Clock.Now()), cancellation, CommandOptions.SkipsEmptyCommand);
     }
 
     protected override async Task<Outcome<Versioned<Consultation>>> AppendDecision(
@@ -69,18 +68,7 @@ internal sealed partial class ConsultationGrain(
         Decision<ConsultationEvent> Decide(Consultation state) =>
             state.IsHiddenFrom(command.By)
                 ? Consultation.DecideAsIfNonexistent(decide)
-                : state
-                    .DiscardFileIfOutdated(
-                        state.DeleteContactIfDropped(decide(state), Journal.Stream),
-                        Journal.Stream,
-                        Clock.Now()
-                    )
-                    .Then(events => ConvertIfFileDiscarded(state, events));
-
-        Decision<ConsultationEvent> ConvertIfFileDiscarded(
-            Consultation state,
-            ImmutableArray<ConsultationEvent> events
-        ) => state.Response.FixedFile is null ? Decision.AlreadySo : Convert(state.With(events));
+                : state.WithEffectsOnFixedFile(decide(state), Journal.Stream, Clock.Now());
 
         Decision<ConsultationEvent> Convert(Consultation state) => TimetableConversion.EventsIfDue(state, Clock.Now());
     }
@@ -117,6 +105,12 @@ internal sealed partial class ConsultationGrain(
         Caller by,
         CancellationToken cancellation
     ) => views.BuildView(Id, current, by, await IsNationalCoordinator(by, cancellation));
+
+    private Task<ResponseView> BuildResponseView(
+        Versioned<Consultation> current,
+        Caller by,
+        CancellationToken cancellation
+    ) => views.BuildView(Id, current, by, cancellation);
 
     private async Task<Outcome<ResponseView>> RecordAndViewResponse(
         Command command,

@@ -50,8 +50,28 @@ internal sealed partial record Consultation
         return SubmissionEvents(sentSubmission).ToImmutableArray();
     }
 
+    /// <summary>Completes any decision with what follows from it for a fixed file and a kept contact person.</summary>
+    public Decision<ConsultationEvent> WithEffectsOnFixedFile(
+        Decision<ConsultationEvent> decision,
+        string stream,
+        DateTimeOffset now
+    )
+    {
+        if (decision.Preparation is not null)
+        {
+            return decision;
+        }
+
+        var completed = DiscardFileIfOutdated(DeleteContactIfDropped(decision, stream), stream, now);
+
+        // A fixed file delays the conversion of an earlier release's timetable until it is discarded.
+        return Response.FixedFile is null
+            ? completed
+            : completed.Then(events => TimetableConversion.EventsIfDue(With(events), now));
+    }
+
     /// <summary>
-    /// Completes any decision. Some steps cannot wait for the lead, such as an erasure, or a withdrawal that a restore
+    /// Some steps cannot wait for the lead, such as an erasure, or a withdrawal that a restore
     /// repeats. They discard the fixed file, and a discarded file is deleted in the same transaction.
     /// </summary>
     public Decision<ConsultationEvent> DiscardFileIfOutdated(
@@ -76,25 +96,18 @@ internal sealed partial record Consultation
         return AddDeletion(discarding, stream, file.FileAndTextHashes().Where(it => it != keptContact));
     }
 
-    /// <summary>Completes any decision. A kept contact person is deleted as soon as the response has no use for it.</summary>
-    public Decision<ConsultationEvent> DeleteContactIfDropped(Decision<ConsultationEvent> decision, string stream) =>
+    /// <summary>A kept contact person is deleted as soon as the response has no use for it.</summary>
+    private Decision<ConsultationEvent> DeleteContactIfDropped(Decision<ConsultationEvent> decision, string stream) =>
         Response.KeptContact is { } contact && With(decision.Events).Response.CurrentContact != contact
             ? AddDeletion(decision, stream, [contact])
             : decision;
 
+    /// <summary>As the last statements, so that a text which the decision redacts keeps its row as a trace.</summary>
     private static Decision<ConsultationEvent> AddDeletion(
         Decision<ConsultationEvent> decision,
         string stream,
         IEnumerable<string> hashes
-    ) =>
-        decision with
-        {
-            Statements =
-            [
-                .. decision.Statements,
-                .. ErasedTexts.DeleteReplacedStatements(stream, hashes),
-            ],
-        };
+    ) => decision.Writing(ErasedTexts.DeleteReplacedStatements(stream, hashes));
 
     private bool IsSenderOfFixedFile(Caller by) =>
         Response.FixedFile is not null && by.MayEditFor(Response.Lead) && by.MaySubmitResponses();
