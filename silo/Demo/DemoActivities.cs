@@ -72,7 +72,12 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         );
         var acceptances = organisers[1..]
             .Select(centre =>
-                grain.AcceptInvitation(DemoSteps.CommandFor("arrange", $"{activity.Id}/{centre}"), centre, cancellation)
+                grain.AnswerInvitation(
+                    DemoSteps.CommandFor("arrange", $"{activity.Id}/{centre}"),
+                    centre,
+                    accepts: true,
+                    cancellation
+                )
             );
         Array.ForEach(await Task.WhenAll(acceptances), DemoSteps.ThrowIfRefused);
     }

@@ -148,7 +148,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         CancellationToken cancellation
     ) =>
         RunCommandCheckingRevision(write, grains, (command, _) =>
-            grains.Activity(id).AcceptInvitation(command, centre, cancellation)
+            grains.Activity(id).AnswerInvitation(command, centre, accepts: true, cancellation)
         );
 
     private static Task<ApiResult<ActivityResponse>> DeclineOrLeave(
@@ -159,7 +159,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         CancellationToken cancellation
     ) =>
         RunCommandCheckingRevision(write, grains, (command, _) =>
-            grains.Activity(id).DeclineOrLeave(command, centre, cancellation)
+            grains.Activity(id).AnswerInvitation(command, centre, accepts: false, cancellation)
         );
 
     private static Task<ApiResult<ActivityResponse>> UninviteOrganiser(

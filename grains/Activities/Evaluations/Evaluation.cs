@@ -119,18 +119,35 @@ internal sealed record Evaluation
             ? Decision.AlreadySo
             : SetQuestions(standing, basedOn: 0, DefaultEvaluation.CreatePlan(activity, now), standing.Language, now);
 
+    /// <summary>The same, if enough people attended for their answers to be anonymous.</summary>
+    public Decision<EvaluationEvent> OpenDefaultIfEnoughAttended(
+        ActivityAccess standing,
+        ActivityView activity,
+        DateTimeOffset now
+    ) =>
+        DefaultEvaluation.HasEnoughParticipants(activity)
+            ? OpenDefaultEvaluation(standing, activity, now)
+            : Decision.AlreadySo;
+
+    public Decision<EvaluationEvent> OpenAndIssueAnswerCodes(
+        ActivityAccess standing,
+        ActivityView activity,
+        int count,
+        DateTimeOffset now
+    ) => OpenDefaultEvaluation(standing, activity, now).Then(events => With(events).IssueAnswerCodes(standing, count));
+
     /// <summary>
     /// Erases one answer, or all. Only shown answers can be named, so that nobody finds hidden ones by guessing.
     /// </summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="hashes">The hashes that the answer is stored under; null for all answers.</param>
     /// <param name="reason">Why, for the audit log.</param>
-    /// <param name="replacement">The hash of what is left of the answer; null if nothing is.</param>
+    /// <param name="remainder">What is left of the answer; null if nothing is.</param>
     public Decision<EvaluationEvent> RedactAnswers(
         ActivityAccess standing,
         ImmutableArray<string>? hashes,
         string reason,
-        string? replacement = null
+        StoredText? remainder = null
     )
     {
         var meant = hashes ?? [.. Tallies.Values.SelectMany(it => it.Texts)];
@@ -145,8 +162,15 @@ internal sealed record Evaluation
             // A colleague has removed words meanwhile. A success would hide that the rest is still there.
             _ when hashes is not null && meant.Any(Shortened.Contains) => EvaluationRefusals.NoSuchAnswer,
             _ when CommandTextFields.RedactionReason.Check(reason) is { } tooLong => tooLong,
-            _ => left.IsEmpty ? Decision.AlreadySo : new EvaluationRedacted(left, reason, replacement),
+            _ => left.IsEmpty ? Decision.AlreadySo : Erase(left, reason, remainder),
         };
+    }
+
+    private static Decision<EvaluationEvent> Erase(ImmutableArray<string> hashes, string reason, StoredText? remainder)
+    {
+        EvaluationRedacted redacted = new(hashes, reason, remainder?.Hash);
+        var erasure = Decision.Of<EvaluationEvent>(redacted).Storing(remainder).Erasing(hashes);
+        return erasure with { EventsWhoseWordsAreKept = [redacted] };
     }
 
     public Decision<EvaluationEvent> IssueAnswerCodes(ActivityAccess standing, int count) =>
@@ -165,6 +189,28 @@ internal sealed record Evaluation
         EvaluationAnswerContext context,
         ImmutableArray<GivenAnswer> answers,
         DateTimeOffset now
+    )
+    {
+        if (CheckAnswers(standing, context, answers, now) is { } refusal)
+        {
+            return refusal;
+        }
+
+        // A refusal would reveal to whoever signed up in their name that the person was there.
+        if (context.HasAnsweredWithOtherSignUp)
+        {
+            return Decision.Of<EvaluationEvent>().Writing(context.TicketStatements);
+        }
+
+        EvaluationAnswered answered = new([.. answers.OrderBy(it => it.Key, StringComparer.Ordinal)]);
+        return Decision.Of<EvaluationEvent>(answered).Storing(context.Texts).Writing(context.TicketStatements);
+    }
+
+    private Refusal? CheckAnswers(
+        ActivityAccess standing,
+        EvaluationAnswerContext context,
+        ImmutableArray<GivenAnswer> answers,
+        DateTimeOffset now
     ) =>
         standing switch
         {
@@ -174,25 +220,30 @@ internal sealed record Evaluation
             _ when context is { HasValidCodeOrSeat: false, WasCodeSent: true } => EvaluationRefusals.NoSuchCode,
             _ when !context.HasValidCodeOrSeat => EvaluationRefusals.NotThere,
             _ when !AreValidAnswers(answers) => EvaluationRefusals.NotAnswers,
-            _ when EvaluationAnswerFields.All.CheckEach(context.SentAnswers, []) is { } tooLong => tooLong,
-
-            // A refusal would reveal to whoever signed up in their name that the person was there.
-            _ when context.HasAnsweredWithOtherSignUp => Decision.AlreadySo,
-            _ => new EvaluationAnswered([.. answers.OrderBy(it => it.Key, StringComparer.Ordinal)]),
+            _ => EvaluationAnswerFields.All.CheckEach(context.SentAnswers, []),
         };
 
-    public Decision<EvaluationEvent> Close(ActivityAccess standing) =>
-        standing switch
+    /// <summary>Closes the evaluation, and erases who has answered.</summary>
+    public Decision<EvaluationEvent> Close(ActivityAccess standing, ActivityId activity)
+    {
+        if ((standing.NotArranging ?? CheckExists()) is { } refusal)
         {
-            { NotArranging: { } refusal } => refusal,
-            _ when Version == 0 => EvaluationRefusals.NotFound,
-            _ when IsClosed => Decision.AlreadySo,
-            _ => CreateClosedEvent(standing),
-        };
+            return refusal;
+        }
+
+        Decision<EvaluationEvent> closing = IsClosed ? Decision.AlreadySo : CreateClosedEvent(standing);
+        return closing.Writing(EvaluationTickets.EraseAllStatement(activity));
+    }
 
     /// <summary>Closes the evaluation automatically when its time has passed.</summary>
-    public Decision<EvaluationEvent> CloseIfDue(ActivityAccess standing, DateTimeOffset now) =>
-        ClosingDueAt <= now ? CreateClosedEvent(standing) : Decision.AlreadySo;
+    public Decision<EvaluationEvent> CloseIfDue(ActivityAccess standing, ActivityId activity, DateTimeOffset now) =>
+        ClosingDueAt <= now
+            ? Decision
+                .Of<EvaluationEvent>(CreateClosedEvent(standing))
+                .Writing(EvaluationTickets.EraseAllStatement(activity))
+            : Decision.AlreadySo;
+
+    public Refusal? CheckExists() => Version == 0 ? EvaluationRefusals.NotFound : null;
 
     /// <summary>
     /// The minimum number of answers. A service can have asked for the activity after the questions were written.

@@ -12,4 +12,10 @@ internal sealed record EvaluationAnswerContext(bool HasValidCodeOrSeat)
 
     /// <summary>The answers with their texts. Events have only the hashes.</summary>
     public ImmutableArray<EvaluationAnswer> SentAnswers { get; init; } = [];
+
+    /// <summary>The same texts as they are stored, salted; null for an answer without one.</summary>
+    public ImmutableArray<StoredText?> Texts { get; init; } = [];
+
+    /// <summary>Marks the code or seat as used, and fails if it was. Empty without a valid one.</summary>
+    public ImmutableArray<Statement> TicketStatements { get; init; } = [];
 }

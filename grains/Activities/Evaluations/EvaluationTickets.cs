@@ -70,8 +70,27 @@ internal sealed class EvaluationTickets(IRegistrationsSecret key, RegistrantPseu
             Fingerprint = KeyedDigest($"evaluation answer\n{command.Fingerprint}"),
         };
 
+    /// <summary>Whether the caller may answer, with a code or else with their seat.</summary>
+    public async Task<EvaluationAnswerContext> LoadAnswerContext(
+        ActivityId activity,
+        string? code,
+        ActivityAccess access,
+        CancellationToken cancellation
+    )
+    {
+        var seatTicket = access.Seat is { } seat ? TicketFor(activity, seat) : null;
+        var ticket = code is null ? seatTicket : TicketFor(activity, code);
+        return new(HasValidCodeOrSeat: ticket is not null)
+        {
+            WasCodeSent = code is not null,
+            HasAnsweredWithOtherSignUp =
+                code is null && await HasAnyAnswered(activity, access.OtherSignUps, cancellation),
+            TicketStatements = ticket is null ? [] : [MarkUsedStatement(activity, ticket)],
+        };
+    }
+
     /// <summary>True if one of the registrations has answered.</summary>
-    public async Task<bool> HasAnyAnswered(
+    private async Task<bool> HasAnyAnswered(
         ActivityId activity,
         ImmutableArray<RegistrationId> registrations,
         CancellationToken cancellation

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Minutes;
 
@@ -87,16 +88,19 @@ internal sealed record ActivityMinutes
     /// </summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="basedOn">The version that the edit is based on; 0 for a new text.</param>
-    /// <param name="writtenPart">The new text.</param>
+    /// <param name="writtenPart">The new version.</param>
+    /// <param name="text">Its title and body.</param>
     /// <param name="addsFindings">True if it would publish possible personal data that no person has confirmed.</param>
     public Decision<MinutesEvent> WritePart(
         ActivityAccess standing,
         int basedOn,
         MinutesPart writtenPart,
+        StoredText text,
         bool addsFindings = false
     )
     {
         var before = FindPart(writtenPart.Id);
+        PartWritten written = new(writtenPart with { Version = basedOn + 1 }, standing.IsReported, standing.IsUnlisted);
         return standing switch
         {
             { NotArranging: { } refusal } => refusal,
@@ -106,7 +110,7 @@ internal sealed record ActivityMinutes
             _ when before?.Hash == writtenPart.Hash => Decision.AlreadySo,
             _ when Redactions.Any(it => it.Hashes.Contains(writtenPart.Stored)) => MinutesRefusals.TextRedacted,
             _ when addsFindings => MinutesRefusals.FindingsInCorrection,
-            _ => new PartWritten(writtenPart with { Version = basedOn + 1 }, standing.IsReported, standing.IsUnlisted),
+            _ => Decision.Of<MinutesEvent>(written).Storing(text),
         };
     }
 
@@ -114,12 +118,10 @@ internal sealed record ActivityMinutes
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="redaction">What to erase.</param>
     /// <param name="versions">The versions of the text that the request is about: one, or all.</param>
-    /// <param name="reasonHash">The hash of the stored reason.</param>
     public Decision<MinutesEvent> RedactEarlierVersions(
         ActivityAccess standing,
         PartRedaction redaction,
         IReadOnlyCollection<MinutesPart> versions,
-        string reasonHash,
         DateTimeOffset now
     )
     {
@@ -144,16 +146,29 @@ internal sealed record ActivityMinutes
             _ when left.Any(Stands) => MinutesRefusals.TextStillStands,
             _ when CommandTextFields.RedactionReason.Check(redaction.Reason) is { } tooLong => tooLong,
             [] => Decision.AlreadySo,
-            _ => new PartRedacted(
-                redaction.Part,
-                [.. left.Select(it => it.Version)],
-                [.. left.Select(it => it.Stored).Distinct().Except(Parts.Select(it => it.Stored))],
-                reasonHash,
-                now,
-                standing.IsReported,
-                standing.IsUnlisted
-            ),
+            _ => Erase(standing, redaction, left, now),
         };
+    }
+
+    /// <summary>A stored text that a current version has, too, stays.</summary>
+    private Decision<MinutesEvent> Erase(
+        ActivityAccess standing,
+        PartRedaction redaction,
+        MinutesPart[] versions,
+        DateTimeOffset now
+    )
+    {
+        var reason = StoredTextFactory.FromBody(redaction.Reason);
+        PartRedacted redacted = new(
+            redaction.Part,
+            [.. versions.Select(it => it.Version)],
+            [.. versions.Select(it => it.Stored).Except(Parts.Select(it => it.Stored))],
+            reason.Hash,
+            now,
+            standing.IsReported,
+            standing.IsUnlisted
+        );
+        return Decision.Of<MinutesEvent>(redacted).Storing(reason).Erasing(redacted.Hashes);
     }
 
     /// <summary>Agrees to the minutes as the caller read them.</summary>
@@ -193,6 +208,9 @@ internal sealed record ActivityMinutes
             PartRedacted redacted => this with { Redactions = Redactions.Add(redacted) },
             _ => this,
         };
+
+    public ActivityMinutes With(ImmutableArray<MinutesEvent> events) =>
+        events.Aggregate(this, (state, change) => state.With(change));
 
     /// <summary>A text is a draft until the report is published, so staff keep raw notes in it.</summary>
     private static bool MaySee(ActivityAccess standing) => standing.IsOrganiser || standing.IsReported;

@@ -18,6 +18,8 @@ internal sealed class MinutesGrain(
 {
     private ActivityId Id => new(IdText);
 
+    private MinutesViews Views => field ??= new(Id, Journal.Stream, history);
+
     public async Task<Outcome<PartView>> WritePart(
         Command command,
         PartId part,
@@ -26,13 +28,13 @@ internal sealed class MinutesGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await LoadActivityStatus(command.By, cancellation);
-        if (!standing.Succeeded)
+        var access = await ReadWithAccess(command.By, cancellation);
+        if (!access.Succeeded)
         {
-            return standing.Refusal;
+            return access.Refusal;
         }
 
-        var prepared = ActivityMinutes.ValidateAndNormalisePart(standing.Value, part, text, clock.Now());
+        var prepared = ActivityMinutes.ValidateAndNormalisePart(access.Value, part, text, clock.Now());
         if (!prepared.Succeeded)
         {
             return prepared.Refusal;
@@ -41,7 +43,7 @@ internal sealed class MinutesGrain(
         var (writtenPart, storedText) = prepared.Value;
         var addsFindings = await findings.AddsToPublicReport(
             Journal.Stream,
-            standing.Value,
+            access.Value,
             Committed.FindPart(part),
             storedText,
             ReportFindings.ValidConfirmations(command.By, text.ConfirmedFindings),
@@ -49,23 +51,13 @@ internal sealed class MinutesGrain(
         );
         var erasesEarlier = text.ErasesEarlier && basedOn > 0;
         PartRedaction earlierVersions = new(part, Version: null, ErasedTexts.AfterCorrection);
-        var outcome = erasesEarlier
-            ? await RecordRedactionAndEraseTexts(
-                command,
-                Decide,
-                [storedText],
-                standing.Value,
-                earlierVersions,
-                cancellation
-            )
-            : await Record(command, Decide, AppendExtras.None with { Texts = [storedText] }, cancellation);
-        return outcome.Select(it => new PartView(
-            it.State.FindPart(part)!.WithTitleIfMissing(storedText.Title).Summary,
-            storedText.Body
-        ));
-
-        Decision<MinutesEvent> Decide(ActivityMinutes proceedings) =>
-            proceedings.WritePart(standing.Value, basedOn, writtenPart, addsFindings);
+        return await Execute(
+            command,
+            it => it.WritePart(access.Value, basedOn, writtenPart, storedText, addsFindings),
+            it => new PartView(it.State.FindPart(part)!.WithTitleIfMissing(storedText.Title).Summary, storedText.Body),
+            cancellation,
+            erasure: erasesEarlier ? SearchForVersions(access.Value, earlierVersions, cancellation) : null
+        );
     }
 
     public async Task<Outcome<PartView>> RedactPart(
@@ -74,42 +66,45 @@ internal sealed class MinutesGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await LoadActivityStatus(command.By, cancellation);
-        if (!standing.Succeeded)
+        var access = await ReadWithAccess(command.By, cancellation);
+        if (!access.Succeeded)
         {
-            return standing.Refusal;
+            return access.Refusal;
         }
 
-        var outcome = await RecordRedactionAndEraseTexts(
+        // Answers with the current text: the one of that time may have been erased before a repeated request.
+        return await Execute(
             command,
             _ => Decision.AlreadySo,
-            [],
-            standing.Value,
-            redaction,
-            cancellation
+            (_, _, _) => Views.LoadCurrentPart(Committed.FindPart(redaction.Part)!, cancellation),
+            cancellation,
+            erasure: SearchForVersions(access.Value, redaction, cancellation)
         );
+    }
 
-        // The current text: the one of that time may have been erased before a repeated request.
-        return await outcome.Then(async _ =>
-            (await LoadView(Committed.FindPart(redaction.Part)!, cancellation)).Value!
+    public async Task<Outcome<MinutesView>> ApproveMinutes(Command command, string hash, CancellationToken cancellation)
+    {
+        var access = await ReadWithAccess(command.By, cancellation);
+        if (!access.Succeeded)
+        {
+            return access.Refusal;
+        }
+
+        // Recorded anonymously, because taking part is private. The journal holds only the registration's id.
+        // Answers with the current minutes: those of that time may have been corrected before a repeated request.
+        return await Execute(
+            pseudonyms.AnonymiseCommand(command),
+            it => it.AgreeToMinutes(command.By, access.Value, hash),
+            (_, _, _) => Views.LoadMinutes(Committed, access.Value, cancellation),
+            cancellation
         );
     }
 
     public async Task<Outcome<PartView>> GetPart(Caller by, PartId part, int? version, CancellationToken cancellation)
     {
-        var standing = await LoadActivityStatus(by, cancellation);
-        if (!standing.Succeeded)
-        {
-            return standing.Refusal;
-        }
-
-        var (foundPart, refusal) = Committed.FindVisible(part, standing.Value);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        return await LoadView(foundPart!, version, standing.Value, cancellation);
+        var access = await ReadWithAccess(by, cancellation);
+        var refusal = access.Refusal ?? Committed.FindVisible(part, access.Value!).Refusal;
+        return refusal ?? await Views.LoadVersion(Committed, part, version, access.Value!, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<PartVersion>>> ListPartVersions(
@@ -120,62 +115,30 @@ internal sealed class MinutesGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await LoadActivityStatus(by, cancellation);
-        var proceedings = Committed;
-        var refusal = standing.Refusal ?? proceedings.FindVisible(part, standing.Value!).Refusal;
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var first = ActivityMinutes.FirstVisibleVersion(proceedings.FindPart(part)!, standing.Value!);
-        var versions = await history.ListVersions(Id, part, Math.Max(after, first - 1), limit, cancellation);
-        var reasons = await history.LoadRedactionReasons(Journal.Stream, proceedings.Redactions, cancellation);
-
-        // As with updates, only organisers see the authors.
-        return versions
-            .Select(version =>
-                version with
-                {
-                    Person = standing.Value!.IsOrganiser ? version.Person : null,
-                    Redacted = proceedings.RedactionOf(part, version.Number) is { } redaction
-                        ? new(redaction.At, reasons.GetValueOrDefault(redaction.ReasonHash))
-                        : null,
-                }
-            )
-            .ToImmutableArray();
+        var access = await ReadWithAccess(by, cancellation);
+        var refusal = access.Refusal ?? Committed.FindVisible(part, access.Value!).Refusal;
+        return refusal is null
+            ? await Views.ListVersions(Committed, part, after, limit, access.Value!, cancellation)
+            : refusal;
     }
 
     public async Task<Outcome<ImmutableArray<PartSummary>>> ListGroupWork(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        var standing = await LoadActivityStatus(by, cancellation);
-        if (!standing.Succeeded)
-        {
-            return standing.Refusal;
-        }
-
-        var parts = Committed.VisibleGroupWork(standing.Value);
-        var titled = await history.WithTitles(Journal.Stream, [.. parts], cancellation);
-        return titled.Select(it => it.Summary).ToImmutableArray();
+        var access = await ReadWithAccess(by, cancellation);
+        return await access.Then(it => Views.ListGroupWork(Committed, it, cancellation));
     }
 
     public async Task<Outcome<ImmutableArray<ReportFinding>>> ListFindings(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        var standing = await LoadActivityStatus(by, cancellation);
-        if (!standing.Succeeded)
-        {
-            return standing.Refusal;
-        }
-
-        var unpublished = Committed.UnpublishedParts(standing.Value);
-        return await findings.FindInReport(
-            Journal.Stream,
-            unpublished,
-            standing.Value.Publisher,
-            confirmed: [],
-            cancellation
+        var access = await ReadWithAccess(by, cancellation);
+        return await access.Then(it =>
+            findings.FindInReport(
+                Journal.Stream,
+                Committed.UnpublishedParts(it),
+                it.Publisher,
+                confirmed: [],
+                cancellation
+            )
         );
     }
 
@@ -185,69 +148,16 @@ internal sealed class MinutesGrain(
         CancellationToken cancellation
     )
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        DeactivateSoonIfUnknown();
-        var open = await findings.FindInReport(Journal.Stream, Committed.Parts, publisher, confirmed, cancellation);
+        var current = await Read(cancellation);
+        var open = await findings.FindInReport(Journal.Stream, current.State.Parts, publisher, confirmed, cancellation);
         return !open.IsEmpty;
     }
 
     public async Task<Outcome<MinutesView>> GetMinutes(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        var standing = await LoadActivityStatus(by, cancellation);
-        if (!standing.Succeeded)
-        {
-            return standing.Refusal;
-        }
-
-        if (Committed.FindVisible(PartId.Minutes, standing.Value).Refusal is { } refusal)
-        {
-            return refusal;
-        }
-
-        return await LoadView(Committed, standing.Value, cancellation);
-    }
-
-    public async Task<Outcome<MinutesView>> ApproveMinutes(Command command, string hash, CancellationToken cancellation)
-    {
-        var standing = await LoadActivityStatus(command.By, cancellation);
-        if (!standing.Succeeded)
-        {
-            return standing.Refusal;
-        }
-
-        // Recorded anonymously, because taking part is private. The journal holds only the registration's id.
-        var outcome = await Record(
-            pseudonyms.AnonymiseCommand(command),
-            it => it.AgreeToMinutes(command.By, standing.Value, hash),
-            cancellation
-        );
-
-        // The current minutes: those of that time may have been corrected before a repeated request.
-        return await outcome.Then(_ => LoadView(Committed, standing.Value, cancellation));
-    }
-
-    public async Task<Outcome<QuotedPart>> GetPartForQuoting(Caller by, PartId part, int? version, CancellationToken cancellation)
-    {
-        var standing = await LoadActivityStatus(by, cancellation);
-        if (!standing.Succeeded)
-        {
-            return standing.Refusal;
-        }
-
-        var (foundPart, refusal) = Committed.FindQuotable(part, standing.Value);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var quoted = await LoadView(foundPart!, version, standing.Value, cancellation);
-        return quoted.Select(view => new QuotedPart(
-            new Provenance(Id, part, view.Part.Version, view.Part.Hash),
-            view.Part.Title,
-            view.Text,
-            standing.Value.Language
-        ));
+        var access = await ReadWithAccess(by, cancellation);
+        var refusal = access.Refusal ?? Committed.FindVisible(PartId.Minutes, access.Value!).Refusal;
+        return refusal is null ? await Views.LoadMinutes(Committed, access.Value!, cancellation) : refusal;
     }
 
     public async Task<Outcome<ActivityFile>> GetReportFile(
@@ -256,13 +166,8 @@ internal sealed class MinutesGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await LoadActivityStatus(by, cancellation);
-        if (!standing.Succeeded)
-        {
-            return standing.Refusal;
-        }
-
-        if (ActivityMinutes.CheckReportVisible(standing.Value) is { } refusal)
+        var access = await ReadWithAccess(by, cancellation);
+        if ((access.Refusal ?? ActivityMinutes.CheckReportVisible(access.Value!)) is { } refusal)
         {
             return refusal;
         }
@@ -270,103 +175,48 @@ internal sealed class MinutesGrain(
         return await reports.Render(Id, by, Journal.Stream, Committed, format, cancellation);
     }
 
-    private async Task<MinutesView> LoadView(
-        ActivityMinutes proceedings,
-        ActivityAccess standing,
-        CancellationToken cancellation
-    )
-    {
-        var minutes = proceedings.Minutes!;
-        return new(
-            (await LoadView(minutes, cancellation)).Value!,
-            proceedings.Agreed,
-            proceedings.Agreements.Count - proceedings.Agreed,
-            standing.Seat is { } seat ? proceedings.Agreements.GetValueOrDefault(seat) == minutes.Version : null
-        );
-    }
-
-    /// <summary>A version that the caller may see; the newest by default.</summary>
-    private async Task<Outcome<PartView>> LoadView(
-        MinutesPart newest,
+    public async Task<Outcome<QuotedPart>> GetPartForQuoting(
+        Caller by,
+        PartId part,
         int? version,
-        ActivityAccess standing,
         CancellationToken cancellation
     )
     {
-        var proceedings = Committed;
-        if (version is null || version == newest.Version)
-        {
-            return await LoadView(newest, cancellation);
-        }
-
-        var isHidden = version < ActivityMinutes.FirstVisibleVersion(newest, standing);
-        if (isHidden || await history.FindVersion(Id, newest.Id, version.Value, cancellation) is not { } part)
-        {
-            return MinutesRefusals.NoVersion;
-        }
-
-        var isRedacted = proceedings.RedactionOf(part.Id, part.Version) is not null;
-        return isRedacted ? MinutesRefusals.Redacted : await LoadView(part, cancellation);
+        var access = await ReadWithAccess(by, cancellation);
+        var refusal = access.Refusal ?? Committed.FindQuotable(part, access.Value!).Refusal;
+        var quoted = refusal ?? await Views.LoadVersion(Committed, part, version, access.Value!, cancellation);
+        return quoted.Select(view => new QuotedPart(
+            new Provenance(Id, part, view.Part.Version, view.Part.Hash),
+            view.Part.Title,
+            view.Text,
+            access.Value!.Language
+        ));
     }
 
-    /// <summary>A text can also be erased with another one that said the same.</summary>
-    private async Task<Outcome<PartView>> LoadView(MinutesPart part, CancellationToken cancellation) =>
-        await history.LoadView(Journal.Stream, part, cancellation) is { } view ? view : MinutesRefusals.Redacted;
-
-    private static ImmutableArray<string> RedactedHashes(Decision<MinutesEvent> decision) =>
-        decision.Events is [PartRedacted redacted] ? redacted.Hashes : [];
-
-    private async Task<Outcome<ActivityAccess>> LoadActivityStatus(Caller by, CancellationToken cancellation)
+    /// <summary>Reads first, so that the grain of an invented id is deactivated although the activity refuses.</summary>
+    private async Task<Outcome<ActivityAccess>> ReadWithAccess(Caller by, CancellationToken cancellation)
     {
-        var standing = await GrainFactory.Activity(Id).GetAccess(by, cancellation);
-        DeactivateSoonIfUnknown();
-
-        return standing;
+        await Read(cancellation);
+        return await GrainFactory.Activity(Id).GetAccess(by, cancellation);
     }
 
-    private Task<Outcome<Versioned<ActivityMinutes>>> RecordRedactionAndEraseTexts(
-        Command command,
-        Func<ActivityMinutes, Decision<MinutesEvent>> decide,
-        ImmutableArray<StoredText> texts,
-        ActivityAccess standing,
+    /// <summary>The state has only the current versions, so an erasure looks the earlier ones up.</summary>
+    private ErasureSearch<ActivityMinutes, MinutesEvent> SearchForVersions(
+        ActivityAccess access,
         PartRedaction redaction,
         CancellationToken cancellation
     )
     {
-        return RecordAndErase(
-            command,
-            decide,
+        return new(
             Plan,
             it => (it.Parts.Sum(part => part.Version), it.Redactions.Length),
-            cancellation,
             MinutesRefusals.WrittenMeanwhile
         );
 
-        async Task<ErasurePlan<MinutesEvent>> Plan(
-            ActivityMinutes before,
-            ImmutableArray<MinutesEvent> events
-        )
+        async Task<Decision<MinutesEvent>> Plan(ActivityMinutes before, ImmutableArray<MinutesEvent> events)
         {
-            var reason = StoredTextFactory.FromBody(redaction.Reason);
-            var versions = redaction.Version is { } one
-                ?
-                [
-                    .. new[]
-                    {
-                        await history.FindVersion(Id, redaction.Part, one, cancellation),
-                    }.OfType<MinutesPart>(),
-                ]
-                : await history.LoadAllVersions(Id, redaction.Part, cancellation);
-            var decision = events
-                .Aggregate(before, (state, change) => state.With(change))
-                .RedactEarlierVersions(standing, redaction, versions, reason.Hash, clock.Now());
-            return new(
-                decision,
-                new AppendExtras(
-                    [.. texts, reason],
-                    ErasedTexts.ErasureAppendExtras(Journal.Stream, RedactedHashes(decision)).ExtraStatements
-                )
-            );
+            var versions = await history.LoadVersionsToErase(Id, redaction, cancellation);
+            return before.With(events).RedactEarlierVersions(access, redaction, versions, clock.Now());
         }
     }
 }

@@ -24,6 +24,22 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
         return parts.SingleOrDefault();
     }
 
+    /// <summary>The versions that an erasure is about: one, if it exists, or all.</summary>
+    public async Task<ImmutableArray<MinutesPart>> LoadVersionsToErase(
+        ActivityId activity,
+        PartRedaction redaction,
+        CancellationToken cancellation
+    )
+    {
+        if (redaction.Version is not { } version)
+        {
+            return await LoadAllVersions(activity, redaction.Part, cancellation);
+        }
+
+        var part = await FindVersion(activity, redaction.Part, version, cancellation);
+        return part is null ? [] : [part];
+    }
+
     /// <summary>All versions of a text, oldest first.</summary>
     public Task<ImmutableArray<MinutesPart>> LoadAllVersions(
         ActivityId activity,

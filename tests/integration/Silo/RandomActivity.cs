@@ -55,8 +55,8 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
             SeatRules.Usual
         );
         await There.Propose(By(centres[0]), activity, none).Succeeds();
-        await There.AcceptInvitation(By(centres[1]), centres[1], none).Succeeds();
-        await There.DeclineOrLeave(By(centres[2]), centres[2], none).Succeeds();
+        await There.AnswerInvitation(By(centres[1]), centres[1], accepts: true, none).Succeeds();
+        await There.AnswerInvitation(By(centres[2]), centres[2], accepts: false, none).Succeeds();
         await There.ConfirmAndPublish(By(centres[0]), new ActivityConfirmation(BasedOn: null), none).Succeeds();
         await There.OpenRegistration(By(centres[0]), null, none).Succeeds();
         for (var i = 0; i < steps; i++)
@@ -67,7 +67,7 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
         await There.SendMessageToParticipants(By(centres[0]), new("Ta med niste", ListsCalls: true), none).Succeeds();
         await There.RemoveOrganiser(By(centres[0]), new(centres[2], IsInvitationOnly: true), none).Succeeds();
         await There.Edit(By(centres[0]), null, ActivityChange.None with { Organisers = [centres[2]] }, none).Succeeds();
-        await There.AcceptInvitation(By(centres[2]), centres[2], none).Succeeds();
+        await There.AnswerInvitation(By(centres[2]), centres[2], accepts: true, none).Succeeds();
         await There.RemoveOrganiser(By(centres[0]), new(centres[2], IsInvitationOnly: false), none).Succeeds();
 
         var part = PartId.OfQuestion(1);
@@ -123,7 +123,7 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
     {
         var activityGrain = grains.Activity(new($"{Id}ee"));
         await activityGrain.Propose(By(centres[0]), activity, none).Succeeds();
-        await activityGrain.AcceptInvitation(By(centres[1]), centres[1], none).Succeeds();
+        await activityGrain.AnswerInvitation(By(centres[1]), centres[1], accepts: true, none).Succeeds();
         await activityGrain.ConfirmAndPublish(By(centres[0]), new ActivityConfirmation(BasedOn: null), none).Succeeds();
         await activityGrain.MarkAsHeld(By(centres[0]), new ActivityCompletion(BasedOn: null), none).Succeeds();
     }
@@ -131,7 +131,11 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
     private Task Step() =>
         _random.Next(12) switch
         {
-            < 6 => There.RegisterParticipant(Of(_random.Next(40)), new(Mode(), _random.Next(1, 3), null, null, null), none),
+            < 6 => There.RegisterParticipant(
+                Of(_random.Next(40)),
+                new(Mode(), _random.Next(1, 3), null, null, null),
+                none
+            ),
             6 or 7 => Own((command, id) => There.CancelRegistration(command, new RegistrationCancellation(id), none)),
             8 => Own((command, id) => There.AcceptSeatOffer(command, id, none)),
             9 => Own((command, id) => There.ChooseAttendanceMode(command, id, Mode(), none)),

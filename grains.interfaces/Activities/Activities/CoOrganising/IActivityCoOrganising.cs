@@ -4,17 +4,17 @@ namespace NetworkBackend.Activities;
 [Alias("activity-co-organising")]
 public interface IActivityCoOrganising : IGrainWithStringKey
 {
-    /// <summary>Accepts an invitation, and agrees to be named as partner or host. Idempotent.</summary>
-    [Alias("accept-invitation")]
-    Task<Outcome<ActivityView>> AcceptInvitation(
+    /// <summary>
+    /// Answers for an organisation in all its roles: as organiser, partner and host. One that declines after it has
+    /// accepted leaves. Idempotent.
+    /// </summary>
+    [Alias("answer-invitation")]
+    Task<Outcome<ActivityView>> AnswerInvitation(
         Command command,
-        OrganisationId centre,
+        OrganisationId organisation,
+        bool accepts,
         CancellationToken cancellation
     );
-
-    /// <summary>Declines an invitation, or withdraws an organisation as organiser, partner and host.</summary>
-    [Alias("decline-or-leave")]
-    Task<Outcome<ActivityView>> DeclineOrLeave(Command command, OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>
     /// Takes an invitation back, or removes an organiser. It cannot accept until it is invited again. For the owner.

@@ -5,17 +5,21 @@ namespace NetworkBackend.Activities;
 /// <summary>Invitations to organise an activity, and the choice of its date.</summary>
 internal sealed partial class ActivityGrain : IActivityCoOrganising
 {
-    public Task<Outcome<ActivityView>> AcceptInvitation(
+    public async Task<Outcome<ActivityView>> AnswerInvitation(
         Command command,
-        OrganisationId centre,
+        OrganisationId organisation,
+        bool accepts,
         CancellationToken cancellation
-    ) => RecordAcceptanceOrDecline(command, centre, agrees: true, cancellation);
-
-    public Task<Outcome<ActivityView>> DeclineOrLeave(
-        Command command,
-        OrganisationId centre,
-        CancellationToken cancellation
-    ) => RecordAcceptanceOrDecline(command, centre, agrees: false, cancellation);
+    )
+    {
+        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
+        return await ExecuteAsOrganiser(
+            command,
+            it => it.AnswerInAllRoles(command.By, organisation, accepts, checks.Venues, Clock.Now()),
+            cancellation,
+            checks
+        );
+    }
 
     public async Task<Outcome<ActivityView>> RemoveOrganiser(
         Command command,
@@ -24,34 +28,37 @@ internal sealed partial class ActivityGrain : IActivityCoOrganising
     )
     {
         var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
-        return await RecordOrganiserCommand(
+        return await ExecuteAsOrganiser(
             command,
-            checks,
             it => OrganiserRemovals.Remove(it, command.By, removal, checks.Venues, Clock.Now()),
-            cancellation
+            cancellation,
+            checks
         );
     }
 
+    /// <summary>Does not wait for the outbox: an announcement asks the centre, which is waiting for this call.</summary>
     public async Task ApplyCentreClosure(OrganisationId centre, CancellationToken cancellation)
     {
         // The checks of the system's commands know no closed centres, so the owner is told as of any other leaving.
         var checks = await LoadOrganiserCommandChecks(Caller.System, [], cancellation);
         Command command = new(Caller.System, $"{Id}:closed-down:{centre}@{Journal.LastCommit.Version}", "");
-        var outcome = await RecordWithCommandChecks(
-            command,
-            checks,
-            it => ClosedOrganisers.Leave(it, centre, checks.Venues, Clock.Now()),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
-        );
+        var outcome = await Execute(command, Decide, cancellation, CommandOptions.SkipsEmptyCommand);
         if (outcome.Refusal?.Kind == RefusalKind.InProgress)
         {
             // An earlier attempt is still running, and may fail.
             throw StorageException.Contended();
         }
 
-        // Not awaited: an announcement asks the centre for its name, and the centre is waiting for this call.
-        DispatchOutboxWithBriefWait(outcome, CancellationToken.None).Ignore();
+        if (outcome is { Succeeded: true, Value.State.Seats.All.IsEmpty: false })
+        {
+            WakeMailer();
+        }
+
+        Decision<ActivityEvent> Decide(Activity activity)
+        {
+            var leaving = ClosedOrganisers.Leave(activity, centre, checks.Venues, Clock.Now());
+            return checks.EnforceAndAddNotifications(activity, leaving, Clock.Now());
+        }
     }
 
     public async Task<Refusal?> AcknowledgeOwnRemoval(
@@ -60,11 +67,11 @@ internal sealed partial class ActivityGrain : IActivityCoOrganising
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(
+        var outcome = await Execute(
             command,
             it => OrganiserRemovals.Acknowledge(it, command.By, organisation),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
         );
         return outcome.Refusal;
     }
@@ -76,7 +83,7 @@ internal sealed partial class ActivityGrain : IActivityCoOrganising
         CancellationToken cancellation
     )
     {
-        var outcome = await RecordOrganiserCommand(
+        var outcome = await ExecuteAsOrganiser(
             command,
             it => it.AnswerAsPartnerOrHost(command.By, organisation, agrees, Clock.Now()),
             cancellation
@@ -89,40 +96,24 @@ internal sealed partial class ActivityGrain : IActivityCoOrganising
         OrganisationId centre,
         long revision,
         CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.AcknowledgeReshape(command.By, centre, revision), cancellation);
+    ) => ExecuteAsOrganiser(command, it => it.AcknowledgeReshape(command.By, centre, revision), cancellation);
 
     public Task<Outcome<ActivityView>> AddProposedDate(
         Command command,
         ActivityTime time,
         CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.AddProposedDate(command.By, time), cancellation);
+    ) => ExecuteAsOrganiser(command, it => it.AddProposedDate(command.By, time), cancellation);
 
     public Task<Outcome<ActivityView>> RecordSuitableDates(
         Command command,
         OrganisationId centre,
         ImmutableArray<DateTimeOffset> suiting,
         CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.RecordSuitableDates(command.By, centre, suiting), cancellation);
+    ) => ExecuteAsOrganiser(command, it => it.RecordSuitableDates(command.By, centre, suiting), cancellation);
 
     public Task<Outcome<ActivityView>> ChooseProposedDate(
         Command command,
         DateTimeOffset starts,
         CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.ChooseProposedDate(command.By, starts, Clock.Now()), cancellation);
-
-    private async Task<Outcome<ActivityView>> RecordAcceptanceOrDecline(
-        Command command,
-        OrganisationId organisation,
-        bool agrees,
-        CancellationToken cancellation
-    )
-    {
-        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
-        return await RecordOrganiserCommand(
-            command,
-            checks,
-            it => it.AnswerInAllRoles(command.By, organisation, agrees, checks.Venues, Clock.Now()),
-            cancellation
-        );
-    }
+    ) => ExecuteAsOrganiser(command, it => it.ChooseProposedDate(command.By, starts, Clock.Now()), cancellation);
 }

@@ -142,6 +142,6 @@ internal sealed record OrganiserCommandChecks(
             ParticipantMail.Thanks,
             now
         );
-        return decision with { Statements = [.. decision.Statements, .. thanks] };
+        return decision.Writing(thanks);
     }
 }

@@ -12,7 +12,7 @@ internal sealed partial class ActivityGrain : IActivityReporting
     )
     {
         var (basedOn, counted, asksParticipants) = completion;
-        return RecordOrganiserCommand(command, Decide, cancellation);
+        return ExecuteAsOrganiser(command, Decide, cancellation);
 
         Decision<ActivityEvent> Decide(Activity activity)
         {
@@ -38,7 +38,7 @@ internal sealed partial class ActivityGrain : IActivityReporting
     {
         return report.Publishes
             ? PublishReport(command, Decide, report.ConfirmedFindings, cancellation)
-            : RecordOrganiserCommand(command, Decide, cancellation);
+            : ExecuteAsOrganiser(command, Decide, cancellation);
 
         Decision<ActivityEvent> Decide(Activity activity) => activity.SaveReport(command.By, report, Clock.Now());
     }
@@ -56,25 +56,25 @@ internal sealed partial class ActivityGrain : IActivityReporting
         CancellationToken cancellation
     )
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
+        var (activity, _) = await Read(cancellation);
         var by = command.By;
-        var publisher = Committed.ReportPublisherFor(by);
+        var publisher = activity.ReportPublisherFor(by);
         var confirmed = ReportFindings.ValidConfirmations(by, confirmedFindings);
         var hasFindings =
-            Committed.NeedsReportCheckFor(by)
+            activity.NeedsReportCheckFor(by)
             && await GrainFactory.Minutes(Id).HasUnconfirmedFindings(publisher, confirmed, cancellation);
-        var outcome = await RecordOrganiserCommand(
+        var outcome = await ExecuteAsOrganiser(
             command,
             it => Activity.HoldReport(decide(it), hasFindings),
             cancellation
         );
         if (outcome.Refusal == MinutesRefusals.FindingsOpen)
         {
-            await Record(
+            await Execute(
                 command.Step("review"),
                 it => it.RequestReportReview(publisher),
-                AppendExtras.SkipIfNoEvents,
-                cancellation
+                cancellation,
+                CommandOptions.SkipsEmptyCommand
             );
         }
 

@@ -29,6 +29,38 @@ internal sealed partial record Activity
             ? new ScheduleLost(now)
             : Decision.AlreadySo;
 
+    /// <summary>As <see cref="RestartAnswerDeadlines"/>. Notes the new deadlines, and asks participants again.</summary>
+    public Decision<ActivityEvent> RestartDeadlinesAfterDowntime(
+        DateTimeOffset resumed,
+        IReadOnlyCollection<(RegistrationId, DateTimeOffset?)> renewed,
+        DateTimeOffset now
+    )
+    {
+        var decision = RestartAnswerDeadlines(resumed, renewed, now);
+        var changes = decision.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes).ToArray();
+        var marks = changes.Select(change =>
+            Statement.Of(
+                $"UPDATE registrant SET renewed_until = {change.OfferUntil ?? change.ChooseUntil} WHERE registration = {change.Registration.Value}"
+            )
+        );
+
+        // Other changes of a seat send their own notice.
+        var asked = changes.Where(it => it.State != RegistrationState.Offered || it.Cause == SeatCause.Reshaped);
+        var mail = ParticipantMail.QueueForParticipantsStatements(
+            asked.Select(it => it.Registration),
+            ParticipantMail.Reshaped,
+            now
+        );
+        return decision.Writing(marks).Writing(mail);
+    }
+
+    /// <summary>Keeps the offers that run out while they wait for a call, or for their e-mail to leave.</summary>
+    public Decision<ActivityEvent> RenewUnreachedOffers(
+        IReadOnlyCollection<RegistrationId> waitingForCall,
+        IReadOnlyCollection<RegistrationId> unsent,
+        DateTimeOffset now
+    ) => HoldUnreachedOffers(waitingForCall, now).Then(events => With(events).RestartUnsentOffers(unsent, now));
+
     /// <summary>Begins the times to answer again that ran out while the server was down.</summary>
     /// <param name="resumed">The end of the downtime.</param>
     /// <param name="renewed">The ends of the times that began again before. These run out.</param>

@@ -73,7 +73,9 @@ public class InFeeds
         await There(silo).OpenRegistration(Does(Kbt), null, none).Succeeds();
         for (var person = 1; person <= 3; person++)
         {
-            await There(silo).RegisterParticipant(new(Person(person), $"come-{person}", ""), SeatRequest(), none).Succeeds();
+            await There(silo)
+                .RegisterParticipant(new(Person(person), $"come-{person}", ""), SeatRequest(), none)
+                .Succeeds();
         }
 
         Assert.Equal(2, (await Update(silo)).Revision);
@@ -105,9 +107,9 @@ public class InFeeds
         await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        await There(silo).AcceptInvitation(Does(Varres), Varres, none).Succeeds();
+        await There(silo).AnswerInvitation(Does(Varres), Varres, accepts: true, none).Succeeds();
         await AssertInFeedsOf(silo, Sagatun, Kbt, Varres);
-        await There(silo).DeclineOrLeave(Does(Kbt), Kbt, none).Succeeds();
+        await There(silo).AnswerInvitation(Does(Kbt), Kbt, accepts: false, none).Succeeds();
         await AssertInFeedsOf(silo, Sagatun, Varres);
         Assert.Contains(
             "Arrangører: Senteret sagatun og Senteret varres.",
@@ -115,7 +117,7 @@ public class InFeeds
             StringComparison.Ordinal
         );
         await There(silo).Edit(Does(Sagatun), null, new(null, null, null, [Kbt], null, null), none).Succeeds();
-        await There(silo).AcceptInvitation(Does(Kbt), Kbt, none).Succeeds();
+        await There(silo).AnswerInvitation(Does(Kbt), Kbt, accepts: true, none).Succeeds();
         await AssertInFeedsOf(silo, Sagatun, Kbt, Varres);
     }
 
@@ -140,7 +142,12 @@ public class InFeeds
             );
             await journal.Load(none);
             await journal
-                .Record(Does(Sagatun), it => it.Confirm(Editor(Sagatun), null, TestClock.Now), CommandOptions.None, none)
+                .Record(
+                    Does(Sagatun),
+                    it => it.Confirm(Editor(Sagatun), null, TestClock.Now),
+                    CommandOptions.None,
+                    none
+                )
                 .Succeeds();
         }
 
@@ -181,7 +188,7 @@ public class InFeeds
         await There(silo)
             .ChangeFormatScheduleOrCancel(Does(Sagatun), null, To(ActivityShape.Digital), false, none)
             .Succeeds();
-        await There(silo).AcceptInvitation(Does(Varres), Varres, none).Succeeds();
+        await There(silo).AnswerInvitation(Does(Varres), Varres, accepts: true, none).Succeeds();
         Assert.True(await silo.Grains.Teller($"activity/a:{id}").DispatchOutbox(none));
         Assert.Equal(UpdateState.Withdrawn, (await Update(silo)).State);
         await AssertInFeedsOf(silo);
@@ -326,8 +333,8 @@ public class InFeeds
         await Centres(silo);
         var proposer = byOperator ? ByOperator() : Does(Sagatun);
         await There(silo).Propose(proposer, activity, none).Succeeds();
-        await There(silo).AcceptInvitation(Does(Kbt), Kbt, none).Succeeds();
-        await There(silo).DeclineOrLeave(Does(Bikuben), Bikuben, none).Succeeds();
+        await There(silo).AnswerInvitation(Does(Kbt), Kbt, accepts: true, none).Succeeds();
+        await There(silo).AnswerInvitation(Does(Bikuben), Bikuben, accepts: false, none).Succeeds();
     }
 
     private static async Task Centres(SiloHost silo)

@@ -130,7 +130,9 @@ public class KeepingWhoTakesPartPrivate
             Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "rullestol"));
             Assert.Equal(
                 "Eva Sykmeldt",
-                Assert.Single((await activity.ListRegistrations(Editor(Sagatun), null, null, 10, none)).Value).Details?.Name
+                Assert
+                    .Single((await activity.ListRegistrations(Editor(Sagatun), null, null, 10, none)).Value)
+                    .Details?.Name
             );
         }
 
@@ -140,7 +142,9 @@ public class KeepingWhoTakesPartPrivate
         Assert.Empty(await EveryTable.FindContaining(later.Get<IDatabase>(), "Sykmeldt"));
         Assert.Null(
             Assert
-                .Single((await later.Grains.Activity(id).ListRegistrations(Editor(Sagatun), null, null, 10, none)).Value)
+                .Single(
+                    (await later.Grains.Activity(id).ListRegistrations(Editor(Sagatun), null, null, 10, none)).Value
+                )
                 .Details
         );
     }
@@ -163,7 +167,7 @@ public class KeepingWhoTakesPartPrivate
         await activity.SignUp(new(Caller.Public, "before", "s"), Somebody("eva"), none).Succeeds();
         ActivityChange invite = new(null, null, null, [Kbt], null, null);
         await activity.Edit(new(Editor(Sagatun), "invite", "i"), null, invite, none).Succeeds();
-        await activity.AcceptInvitation(new(Editor(Kbt), "accept", "a"), Kbt, none).Succeeds();
+        await activity.AnswerInvitation(new(Editor(Kbt), "accept", "a"), Kbt, accepts: true, none).Succeeds();
         await activity.SignUp(new(Caller.Public, "after", "s"), Somebody("ola"), none).Succeeds();
 
         async Task<RegistrantDetails?[]> Seen(OrganisationId by) =>
@@ -222,7 +226,9 @@ public class KeepingWhoTakesPartPrivate
         await using var silo = await Begin(database);
         var person = silo.Grains.Person(kari.Person!.Value);
         await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
-        var hers = (await silo.Grains.Activity(id).RegisterParticipant(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
+        var hers = (await silo.Grains.Activity(id).RegisterParticipant(new(kari, "register", "r"), SeatRequest(), none))
+            .Value!
+            .Id;
         Assert.Equal(
             new PersonRegistration(id, hers, Bikuben),
             Assert.Single((await person.GetDataExport(kari, long.MaxValue, 10, none)).Value!.Registrations)

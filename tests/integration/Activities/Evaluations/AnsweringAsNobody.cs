@@ -60,7 +60,10 @@ public class AnsweringAsNobody
         var codes = (await evaluation.CreateCodes(make, 20, none)).Value;
         Assert.Equal(codes.AsEnumerable(), (await evaluation.CreateCodes(make, 20, none)).Value.AsEnumerable());
         Assert.Equal(20, codes.Distinct().Count());
-        Assert.Equal("activity.not_organiser", (await evaluation.CreateCodes(Of(1, "codes-1"), 20, none)).Refusal?.Code);
+        Assert.Equal(
+            "activity.not_organiser",
+            (await evaluation.CreateCodes(Of(1, "codes-1"), 20, none)).Refusal?.Code
+        );
 
         var tries = codes.SelectMany(code =>
             Enumerable
@@ -129,7 +132,17 @@ public class AnsweringAsNobody
         Assert.True((await evaluation.SubmitAnswers(command, null, Say(4, "Maten"), none)).Replayed);
         Assert.Equal(
             "idempotency.mismatch",
-            (await evaluation.SubmitAnswers(command with { Fingerprint = "digest of that" }, null, Say(5, "Maten"), none))
+            (
+                await evaluation.SubmitAnswers(
+                    command with
+                    {
+                        Fingerprint = "digest of that",
+                    },
+                    null,
+                    Say(5, "Maten"),
+                    none
+                )
+            )
                 .Refusal
                 ?.Code
         );
@@ -145,7 +158,10 @@ public class AnsweringAsNobody
             var evaluation = await Asked(silo, clock, seats: 3);
             foreach (var person in new[] { 1, 2, 3 })
             {
-                Assert.Equal("evaluation.no_results", (await evaluation.GetResults(Editor(Sagatun), none)).Refusal?.Code);
+                Assert.Equal(
+                    "evaluation.no_results",
+                    (await evaluation.GetResults(Editor(Sagatun), none)).Refusal?.Code
+                );
                 await evaluation
                     .SubmitAnswers(
                         Of(person, $"answer-{person}"),
@@ -168,7 +184,9 @@ public class AnsweringAsNobody
             Assert.True(results.Questions[1].IsHidden, "two answered, and k is three");
             Assert.Equal("evaluation.no_results", (await evaluation.GetResults(Caller.Public, none)).Refusal?.Code);
             Assert.Equal("evaluation.no_results", (await evaluation.GetResults(Editor(Varres), none)).Refusal?.Code);
-            Assert.Empty(await silo.Grains.EvaluationQueries.ListResultsForQuestion(new("overall", new()), null, 10, none));
+            Assert.Empty(
+                await silo.Grains.EvaluationQueries.ListResultsForQuestion(new("overall", new()), null, 10, none)
+            );
 
             await silo
                 .Grains.Activity(id)
@@ -221,7 +239,7 @@ public class AnsweringAsNobody
     {
         var activity = silo.Grains.Activity(id);
         await activity.Propose(new(Editor(Sagatun), "propose", ""), Conference, none).Succeeds();
-        await activity.AcceptInvitation(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity.AnswerInvitation(new(Editor(Kbt), "accept", ""), Kbt, accepts: true, none).Succeeds();
         await activity
             .ConfirmAndPublish(new(Editor(Sagatun), "confirm", ""), new ActivityConfirmation(BasedOn: null), none)
             .Succeeds();

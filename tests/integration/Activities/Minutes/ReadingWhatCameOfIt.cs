@@ -50,7 +50,10 @@ public class ReadingWhatCameOfIt
         Assert.All(await Minutes(proceedings, [kari, .. others]), it =>
             Assert.Equal("proceedings.not_found", it.Refusal?.Code)
         );
-        Assert.Equal("Vi var enige om mye.\n", (await proceedings.GetMinutes(Editor(Sagatun), none)).Value!.Minutes.Text);
+        Assert.Equal(
+            "Vi var enige om mye.\n",
+            (await proceedings.GetMinutes(Editor(Sagatun), none)).Value!.Minutes.Text
+        );
         Assert.Equal(2, (await proceedings.ListGroupWork(Editor(Sagatun), none)).Value.Length);
         Assert.Empty((await proceedings.ListGroupWork(kari, none)).Value);
 
@@ -66,7 +69,9 @@ public class ReadingWhatCameOfIt
         );
         Assert.Equal(
             "activity.not_organiser",
-            (await proceedings.WritePart(new(kari, "k", ""), PartId.Minutes, 1, new("Mitt", "Mitt"), none)).Refusal?.Code
+            (await proceedings.WritePart(new(kari, "k", ""), PartId.Minutes, 1, new("Mitt", "Mitt"), none))
+                .Refusal
+                ?.Code
         );
     }
 
@@ -81,7 +86,15 @@ public class ReadingWhatCameOfIt
         await Write(proceedings, PartId.Minutes, 1, "Referat", "To.");
         Assert.Equal(
             "precondition.failed",
-            (await proceedings.WritePart(new(Editor(Kbt), "late", ""), PartId.Minutes, 1, new("Referat", "Sent."), none))
+            (
+                await proceedings.WritePart(
+                    new(Editor(Kbt), "late", ""),
+                    PartId.Minutes,
+                    1,
+                    new("Referat", "Sent."),
+                    none
+                )
+            )
                 .Refusal
                 ?.Code
         );
@@ -141,7 +154,7 @@ public class ReadingWhatCameOfIt
     {
         var activity = silo.Grains.Activity(id);
         await activity.Propose(new(Editor(Sagatun), "propose", ""), Conference, none).Succeeds();
-        await activity.AcceptInvitation(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity.AnswerInvitation(new(Editor(Kbt), "accept", ""), Kbt, accepts: true, none).Succeeds();
         await activity
             .ConfirmAndPublish(new(Editor(Sagatun), "confirm", ""), new ActivityConfirmation(BasedOn: null), none)
             .Succeeds();
@@ -149,21 +162,12 @@ public class ReadingWhatCameOfIt
         return activity;
     }
 
-    private static async Task Write(
-        IMinutesGrain proceedings,
-        PartId part,
-        int basedOn,
-        string title,
-        string text
-    ) =>
+    private static async Task Write(IMinutesGrain proceedings, PartId part, int basedOn, string title, string text) =>
         await proceedings
             .WritePart(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)
             .Succeeds();
 
-    private static async Task<List<Outcome<MinutesView>>> Minutes(
-        IMinutesGrain proceedings,
-        IEnumerable<Caller> all
-    )
+    private static async Task<List<Outcome<MinutesView>>> Minutes(IMinutesGrain proceedings, IEnumerable<Caller> all)
     {
         List<Outcome<MinutesView>> seen = [];
         foreach (var by in all)

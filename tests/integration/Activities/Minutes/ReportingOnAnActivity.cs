@@ -202,7 +202,9 @@ public class ReportingOnAnActivity
         new(TestCaller.Reader(Bikuben, new PersonId($"per-{person:d12}")), command, "");
 
     private static async Task<string> Text(SiloHost silo, Caller by, ActivityFileFormat format) =>
-        Encoding.UTF8.GetString((await silo.Grains.Minutes(id).GetReportFile(by, format, none)).Value!.Content.AsSpan());
+        Encoding.UTF8.GetString(
+            (await silo.Grains.Minutes(id).GetReportFile(by, format, none)).Value!.Content.AsSpan()
+        );
 
     private static async Task Held(SiloHost silo, SetClock clock)
     {
@@ -212,7 +214,7 @@ public class ReportingOnAnActivity
             silo.Grains.Evaluation(id)
         );
         await activity.Propose(By(Sagatun, "propose"), Conference with { Organisers = [Kbt] }, none).Succeeds();
-        await activity.AcceptInvitation(By(Kbt, "accept"), Kbt, none).Succeeds();
+        await activity.AnswerInvitation(By(Kbt, "accept"), Kbt, accepts: true, none).Succeeds();
         await activity
             .ConfirmAndPublish(By(Sagatun, "confirm"), new ActivityConfirmation(BasedOn: null), none)
             .Succeeds();
@@ -251,7 +253,13 @@ public class ReportingOnAnActivity
         await activity.MarkAsHeld(By(Sagatun, "hold"), new ActivityCompletion(BasedOn: null), none).Succeeds();
         await asked.Close(By(Sagatun, "close"), none).Succeeds();
         await written
-            .WritePart(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig hos oss?", "Mye, **sammen**."), none)
+            .WritePart(
+                By(Sagatun, "q"),
+                PartId.OfQuestion(1),
+                0,
+                new("Hva er mulig hos oss?", "Mye, **sammen**."),
+                none
+            )
             .Succeeds();
         await written
             .WritePart(By(Sagatun, "t"), PartId.OfTable(1, 3), 0, new("Bord 3", "Husmøter der alle bestemmer."), none)

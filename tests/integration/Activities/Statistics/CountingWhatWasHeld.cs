@@ -63,7 +63,7 @@ public class CountingWhatWasHeld
             .Succeeds();
         Assert.All(await Counts(silo, all), it => Assert.Equal(new PeopleByMode(70, 2), it.Attended));
 
-        await activity.DeclineOrLeave(new(Editor(Kbt), "leave", ""), Kbt, none).Succeeds();
+        await activity.AnswerInvitation(new(Editor(Kbt), "leave", ""), Kbt, accepts: false, none).Succeeds();
         Assert.Equal([(Kbt, 1L), (Sagatun, 1L)], (await Counts(silo, all)).Select(it => (it.Centre, it.Joint)));
     }
 
@@ -119,7 +119,7 @@ public class CountingWhatWasHeld
             Pools = new(new(250, []), new(100, []), null),
         };
         await activity.Propose(Does("propose"), hybrid, none).Succeeds();
-        await activity.AcceptInvitation(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity.AnswerInvitation(new(Editor(Kbt), "accept", ""), Kbt, accepts: true, none).Succeeds();
         await activity.ConfirmAndPublish(Does("confirm"), new ActivityConfirmation(BasedOn: null), none).Succeeds();
         await activity.OpenRegistration(Does("open"), null, none).Succeeds();
     }

@@ -67,7 +67,9 @@ public class ReadingNotices
             "notice.not_your_centre",
             (await silo.Grains.CentreQueries.ListNotices(Caller.Public, kbt, null, 100, none)).Refusal?.Code
         );
-        Assert.NotEmpty((await silo.Grains.CentreQueries.ListNotices(Arranging.Reader(kbt), kbt, null, 100, none)).Value);
+        Assert.NotEmpty(
+            (await silo.Grains.CentreQueries.ListNotices(Arranging.Reader(kbt), kbt, null, 100, none)).Value
+        );
     }
 
     private static async Task<ImmutableArray<CentreNotice>> Notices(
@@ -77,7 +79,13 @@ public class ReadingNotices
         int limit
     ) =>
         (
-            await silo.Grains.CentreQueries.ListNotices(Arranging.Editor(organisation), organisation, after, limit, none)
+            await silo.Grains.CentreQueries.ListNotices(
+                Arranging.Editor(organisation),
+                organisation,
+                after,
+                limit,
+                none
+            )
         ).Value;
 
     /// <summary>Sagatun and kbt arrange something, and answer a hearing meanwhile.</summary>
@@ -126,7 +134,7 @@ public class ReadingNotices
             [new("En", "Vi støtter forslaget.", null)]
         );
         await answer.BeginResponse(Does(sagatun), response, none).Succeeds();
-        await activityGrain.AcceptInvitation(Does(kbt), kbt, none).Succeeds();
+        await activityGrain.AnswerInvitation(Does(kbt), kbt, accepts: true, none).Succeeds();
         await activityGrain.ConfirmAndPublish(Does(sagatun), new ActivityConfirmation(BasedOn: null), none).Succeeds();
         await answer.AbandonResponse(Does(sagatun), "For sent", none).Succeeds();
         await activityGrain

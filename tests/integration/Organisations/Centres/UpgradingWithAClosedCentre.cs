@@ -32,7 +32,7 @@ public class UpgradingWithAClosedCentre
         var shared = silo.Grains.Activity(new("act-sssssssssss2"));
         var own = silo.Grains.Activity(new("act-ooooooooooo2"));
         await shared.Propose(By(Caller.System), Tomorrow(Sagatun) with { Organisers = [closed] }, default).Succeeds();
-        await shared.AcceptInvitation(By(Caller.System), closed, default).Succeeds();
+        await shared.AnswerInvitation(By(Caller.System), closed, accepts: true, default).Succeeds();
         await own.Propose(By(Caller.System), Tomorrow(closed), default).Succeeds();
         Assert.Null((await shared.GetAccess(Editor(closed), default)).Value!.NotArranging);
 

@@ -42,6 +42,14 @@ internal static class Example
     public static MinutesPart Text(PartId id, string title, string text) =>
         MinutesPart.NormaliseAndCreate(id, new(title, text), Noon).Part!;
 
+    /// <summary>Writes a version whose body does not matter.</summary>
+    public static Decision<MinutesEvent> WritePart(
+        this ActivityMinutes proceedings,
+        ActivityAccess access,
+        int basedOn,
+        MinutesPart part
+    ) => proceedings.WritePart(access, basedOn, part, new StoredText(part.Stored, "", "", ""));
+
     public static ActivityMinutes After(
         this ActivityMinutes proceedings,
         Func<ActivityMinutes, Decision<MinutesEvent>> decide

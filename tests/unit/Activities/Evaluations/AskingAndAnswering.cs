@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Evaluations;
 public class AskingAndAnswering
 {
     private static readonly EvaluationAnswerContext withTicket = new(HasValidCodeOrSeat: true);
+    private static readonly ActivityId activity = new("conference");
     private static readonly DateTimeOffset now = Held.Ends;
     private static readonly DateTimeOffset until = now.AddDays(14);
 
@@ -161,12 +162,12 @@ public class AskingAndAnswering
     [Fact]
     public void an_evaluation_is_closed_once_by_an_organiser_or_by_its_deadline()
     {
-        Assert.Equal("activity.not_organiser", Word(asked.Close(Participant)));
-        Assert.Equal("evaluation.not_found", Word(Evaluation.None.Close(Organiser)));
-        Assert.Equal("so", Word(Closed(asked).Close(Organiser)));
-        Assert.Equal("so", Word(asked.CloseIfDue(Organiser, until.AddTicks(-1))));
-        Assert.Equal("yes", Word(asked.CloseIfDue(Organiser, until)));
-        Assert.Equal("so", Word(Closed(asked).CloseIfDue(Organiser, until.AddDays(1))));
+        Assert.Equal("activity.not_organiser", Word(asked.Close(Participant, activity)));
+        Assert.Equal("evaluation.not_found", Word(Evaluation.None.Close(Organiser, activity)));
+        Assert.Equal("so", Word(Closed(asked).Close(Organiser, activity)));
+        Assert.Equal("so", Word(asked.CloseIfDue(Organiser, activity, until.AddTicks(-1))));
+        Assert.Equal("yes", Word(asked.CloseIfDue(Organiser, activity, until)));
+        Assert.Equal("so", Word(Closed(asked).CloseIfDue(Organiser, activity, until.AddDays(1))));
         Assert.Equal("evaluation.closed", Word(Closed(asked).SetQuestions(Organiser, 2, plan, "nb", now)));
         Assert.Equal("evaluation.closed", Word(Closed(asked).IssueAnswerCodes(Organiser, 1)));
         Assert.Equal("evaluation.not_found", Word(Evaluation.None.IssueAnswerCodes(Organiser, 1)));
@@ -257,9 +258,9 @@ public class AskingAndAnswering
             Word(four.SetQuestions(service, 1, plan with { Until = new(until.AddDays(1), null) }, "nb", now))
         );
         Assert.NotNull(Closed(four).VisibleTally("overall"));
-        Assert.Null(four.After(it => it.Close(service)).VisibleTally("overall"));
+        Assert.Null(four.After(it => it.Close(service, activity)).VisibleTally("overall"));
         var five = four.After(it => it.RecordAnswers(Participant, withTicket, [new("overall", 4, null)], now));
-        Assert.NotNull(five.After(it => it.CloseIfDue(service, until)).VisibleTally("overall"));
+        Assert.NotNull(five.After(it => it.CloseIfDue(service, activity, until)).VisibleTally("overall"));
     }
 
     [Fact]
@@ -298,7 +299,8 @@ public class AskingAndAnswering
     private static Evaluation Planned(EvaluationPlan evaluationPlan) =>
         Evaluation.None.After(state => state.SetQuestions(Organiser, 0, evaluationPlan, "nb", now));
 
-    private static Evaluation Closed(Evaluation evaluation) => evaluation.After(state => state.Close(Organiser));
+    private static Evaluation Closed(Evaluation evaluation) =>
+        evaluation.After(state => state.Close(Organiser, activity));
 
     private static string Word(Decision<EvaluationEvent> decision) =>
         decision.Refusal is { } refusal ? refusal.Code

@@ -1,5 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Evaluations;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Tests.Evaluations;
 
@@ -49,7 +50,8 @@ public class ErasingAnswers
     [Fact]
     public void a_shortened_answer_replaces_the_original_and_can_be_erased_too()
     {
-        var shortened = closed.With(closed.RedactAnswers(organiser, ["b"], "Navn", replacement: "0").Events);
+        var remainder = StoredTextFactory.FromBody("[…] var der.") with { Hash = "0" };
+        var shortened = closed.With(closed.RedactAnswers(organiser, ["b"], "Navn", remainder).Events);
 
         Assert.Equal(
             ["a", "0", "0"],

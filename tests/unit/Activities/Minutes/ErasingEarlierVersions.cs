@@ -5,10 +5,7 @@ namespace NetworkBackend.Tests.Minutes;
 
 public class ErasingEarlierVersions
 {
-    private static readonly MinutesPart raw = Text(PartId.Minutes, "Referat", "Kari fortalte.") with
-    {
-        Version = 1,
-    };
+    private static readonly MinutesPart raw = Text(PartId.Minutes, "Referat", "Kari fortalte.") with { Version = 1 };
     private static readonly MinutesPart now = Text(PartId.Minutes, "Referat", "En deltaker fortalte.") with
     {
         Version = 2,
@@ -29,7 +26,7 @@ public class ErasingEarlierVersions
     public void a_participant_cannot_erase_a_version() =>
         Assert.Equal(
             "activity.not_organiser",
-            OutcomeCode(corrected.RedactEarlierVersions(Participant, new(PartId.Minutes, 1, "Navn"), [raw], "r", Noon))
+            OutcomeCode(corrected.RedactEarlierVersions(Participant, new(PartId.Minutes, 1, "Navn"), [raw], Noon))
         );
 
     [Fact]
@@ -53,7 +50,7 @@ public class ErasingEarlierVersions
     public void erasing_without_a_reason_is_refused() =>
         Assert.Equal(
             "proceedings.no_reason",
-            OutcomeCode(corrected.RedactEarlierVersions(Organiser, new(PartId.Minutes, 1, " "), [raw], "r", Noon))
+            OutcomeCode(corrected.RedactEarlierVersions(Organiser, new(PartId.Minutes, 1, " "), [raw], Noon))
         );
 
     [Fact]
@@ -71,6 +68,5 @@ public class ErasingEarlierVersions
         ActivityMinutes proceedings,
         int? version,
         params MinutesPart[] versions
-    ) =>
-        proceedings.RedactEarlierVersions(Organiser, new(PartId.Minutes, version, "Et navn"), versions, "reason", Noon);
+    ) => proceedings.RedactEarlierVersions(Organiser, new(PartId.Minutes, version, "Et navn"), versions, Noon);
 }

@@ -337,14 +337,10 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
         var answer = button switch
         {
-            OrganiserButtons.Accept => await activity.AcceptInvitation(
+            OrganiserButtons.Accept or OrganiserButtons.Decline => await activity.AnswerInvitation(
                 request.CreateCommand(),
                 request.Organisation,
-                cancellation
-            ),
-            OrganiserButtons.Decline => await activity.DeclineOrLeave(
-                request.CreateCommand(),
-                request.Organisation,
+                accepts: button == OrganiserButtons.Accept,
                 cancellation
             ),
             _ => await activity.AcknowledgeFormatOrScheduleChange(

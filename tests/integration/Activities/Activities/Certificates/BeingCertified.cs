@@ -138,14 +138,16 @@ public class BeingCertified
     {
         var activity = silo.Grains.Activity(new("act-aaaaaaaaaaaa"));
         await activity.Propose(Does("propose"), plan ?? Conference, none).Succeeds();
-        await activity.AcceptInvitation(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity.AnswerInvitation(new(Editor(Kbt), "accept", ""), Kbt, accepts: true, none).Succeeds();
         await activity.ConfirmAndPublish(Does("confirm"), new ActivityConfirmation(BasedOn: null), none).Succeeds();
         await activity.OpenRegistration(Does("open"), null, none).Succeeds();
         return activity;
     }
 
     private static async Task<RegistrationId> Come(IActivityGrain activity, int person) =>
-        (await activity.RegisterParticipant(new(Person(person), $"come-{person}", ""), Example.SeatRequest(), none)).Value!.Id;
+        (await activity.RegisterParticipant(new(Person(person), $"come-{person}", ""), Example.SeatRequest(), none))
+            .Value!
+            .Id;
 
     private static Command Does(string what) => new(Editor(Sagatun), what, "");
 }

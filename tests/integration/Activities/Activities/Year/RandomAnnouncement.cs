@@ -147,13 +147,15 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
         _hasMember = !_hasMember;
         if (!_hasMember)
         {
-            Assert.Null((await course.Grain.DeclineOrLeave(NewCommand(), new(_member), default)).Refusal);
+            Assert.Null(
+                (await course.Grain.AnswerInvitation(NewCommand(), new(_member), accepts: false, default)).Refusal
+            );
             return;
         }
 
         var invitation = ActivityChange.None with { InviteMembers = [new(_member)] };
         Assert.Null((await course.Grain.Edit(NewCommand(), null, invitation, default)).Refusal);
-        Assert.Null((await course.Grain.AcceptInvitation(NewCommand(), new(_member), default)).Refusal);
+        Assert.Null((await course.Grain.AnswerInvitation(NewCommand(), new(_member), accepts: true, default)).Refusal);
     }
 
     private async Task<string> NewNetwork()
