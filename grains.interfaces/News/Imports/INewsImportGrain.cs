@@ -19,6 +19,14 @@ public interface INewsImportGrain : IGrainWithStringKey
     [Alias("take")]
     Task<TakenAs> ImportItem(IncomingItem item, CancellationToken cancellation);
 
+    /// <summary>
+    /// Withdraws an imported item that has left its website, until it is imported again. Idempotent. Only the centre's
+    /// sources call it.
+    /// </summary>
+    /// <param name="isComment">True if the item was a reader's comment instead. It then stays withdrawn.</param>
+    [Alias("withdraw-item")]
+    Task WithdrawItem(Command command, UpdateId update, bool isComment, CancellationToken cancellation);
+
     /// <summary>Mirrors a post into the update with its address, or else with this id. Idempotent.</summary>
     /// <param name="post">Passed on as it was sent. The update cleans the links of the texts that are new to it.</param>
     [Alias("mirror")]

@@ -36,17 +36,13 @@ internal sealed class FileGrain(
 
         var mayOwn = await GrainFactory.MayOwnMedia(draft.Owner, cancellation);
         var replaced = draft.Replaces is { } old ? await FindReplacedFile(old, cancellation) : null;
-        var extras = AppendExtras.None with
-        {
-            ExtraStatements = [FileTables.StoreStatement(Id, draft, replaced, clock.Now())],
-        };
-        var outcome = await Record(
+        var outcome = await Execute(
             command,
-            it => it.Store(Id, command.By, draft, mayOwn, replaced),
-            extras,
+            file => file.Store(Id, command.By, draft, mayOwn, replaced, clock.Now()),
+            (current, _, _) => BuildView(current, cancellation),
             cancellation
         );
-        var stored = await ViewOfOutcome(outcome, cancellation);
+        var stored = outcome.WithRefusalOfView();
         var isOvertaken = stored.Refusal == FileRefusals.Exists && IsStoredUnderExternalId;
         return isOvertaken ? await ViewForRepeatedUpload(command.By, cancellation) : stored;
     }
@@ -60,19 +56,13 @@ internal sealed class FileGrain(
         );
         var isShown = uses.Any(it => it.IsShown);
         var wasPublic = uses.Any(it => it.Audience == PictureAudience.Everybody);
-        var extras = AppendExtras.None with { ExtraStatements = FileTables.EraseStatements(Id) };
-        var outcome = await Record(command, it => it.Remove(command.By, isShown, wasPublic), extras, cancellation);
-        return outcome.Select(_ => Id);
+        return await Execute(command, file => file.Remove(Id, command.By, isShown, wasPublic), _ => Id, cancellation);
     }
 
     public async Task<Outcome<FileView>> GetForCaller(Caller by, CancellationToken cancellation)
     {
-        if (await LoadCurrent(cancellation) is not { } current)
-        {
-            return FileRefusals.NotFound;
-        }
-
-        var found = await BuildView(current, cancellation);
+        var current = await Read(cancellation);
+        var found = Exists ? await BuildView(current, cancellation) : FileRefusals.NotFound;
         if (!found.Succeeded || by.MayReadFor(found.Value.Owner))
         {
             return found;
@@ -112,15 +102,6 @@ internal sealed class FileGrain(
 
         var found = await BuildView(Journal.LastCommit, cancellation);
         return found.Succeeded ? found : FileRefusals.Erased;
-    }
-
-    private async Task<Outcome<FileView>> ViewOfOutcome(
-        Outcome<Versioned<StoredFile>> outcome,
-        CancellationToken cancellation
-    )
-    {
-        var view = await outcome.Then(it => BuildView(it, cancellation));
-        return view.Value is { Refusal: { } refusal } ? refusal : view.Select(it => it.Value!);
     }
 
     /// <summary>

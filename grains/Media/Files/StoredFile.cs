@@ -49,24 +49,28 @@ internal sealed record StoredFile
     /// <param name="draft">The file.</param>
     /// <param name="mayOwn">True if its owner may publish.</param>
     /// <param name="replaced">What it replaces; null if that does not exist, and for a new file.</param>
-    public Decision<FileEvent> Store(FileId id, Caller by, FileDraft draft, bool mayOwn, ReplacedFile? replaced) =>
-        draft switch
+    public Decision<FileEvent> Store(
+        FileId id,
+        Caller by,
+        FileDraft draft,
+        bool mayOwn,
+        ReplacedFile? replaced,
+        DateTimeOffset now
+    )
+    {
+        if (CheckCanStore(by, draft, mayOwn, replaced) is { } refusal)
         {
-            _ when !by.MayEditFor(draft.Owner) => FileRefusals.NotAnEditor,
-            _ when !mayOwn => FileRefusals.OwnerNotACentre,
-            _ when Owner is not null => FileRefusals.Exists,
-            { Replaces: not null } when replaced?.Owner != draft.Owner => FileRefusals.NothingToReplace,
-            _ => new FileStored(
-                draft.Owner,
-                draft.Hash,
-                replaced?.FirstVersionId ?? id,
-                (replaced?.LastVersionNumber ?? 0) + 1
-            ),
-        };
+            return refusal;
+        }
+
+        var number = (replaced?.LastVersionNumber ?? 0) + 1;
+        FileStored stored = new(draft.Owner, draft.Hash, replaced?.FirstVersionId ?? id, number);
+        return Decision.Of<FileEvent>(stored).Writing(FileTables.StoreStatement(id, draft, replaced, now));
+    }
 
     /// <param name="isShown">True if something shows it now.</param>
     /// <param name="wasPublic">True if everybody could read it before.</param>
-    public Decision<FileEvent> Remove(Caller by, bool isShown, bool wasPublic)
+    public Decision<FileEvent> Remove(FileId id, Caller by, bool isShown, bool wasPublic)
     {
         if (Owner is not { } owner || IsRemoved)
         {
@@ -78,7 +82,12 @@ internal sealed record StoredFile
             return FileRefusals.NotAnEditor;
         }
 
-        return isShown && by != Caller.System ? FileRefusals.IsShown : new FileRemoved(wasPublic);
+        if (isShown && by != Caller.System)
+        {
+            return FileRefusals.IsShown;
+        }
+
+        return Decision.Of<FileEvent>(new FileRemoved(wasPublic)).Writing(FileTables.EraseStatements(id));
     }
 
     public StoredFile With(FileEvent change) =>
@@ -87,5 +96,15 @@ internal sealed record StoredFile
             FileStored stored => this with { Owner = stored.Owner },
             FileRemoved => this with { IsRemoved = true },
             _ => this,
+        };
+
+    private Refusal? CheckCanStore(Caller by, FileDraft draft, bool mayOwn, ReplacedFile? replaced) =>
+        draft switch
+        {
+            _ when !by.MayEditFor(draft.Owner) => FileRefusals.NotAnEditor,
+            _ when !mayOwn => FileRefusals.OwnerNotACentre,
+            _ when Owner is not null => FileRefusals.Exists,
+            { Replaces: not null } when replaced?.Owner != draft.Owner => FileRefusals.NothingToReplace,
+            _ => null,
         };
 }

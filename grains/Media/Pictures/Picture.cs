@@ -37,6 +37,18 @@ internal sealed record PictureRemoved(PictureChangeAudience? Followers = null, b
 /// <param name="Networks">Otherwise the networks whose members do.</param>
 internal sealed record PictureChangeAudience(bool IsEverybody, ImmutableArray<NetworkId> Networks);
 
+/// <summary>The facts that the grain loads for a change of a stored picture.</summary>
+internal sealed record PictureContext(
+    PictureId Id,
+    string Stream,
+    Caller By,
+    PictureChangeAudience Audience,
+    DateTimeOffset Now
+);
+
+/// <summary>All pictures that a centre has stored of one photo.</summary>
+internal sealed record CopiesOfPhoto(Photo Photo, ImmutableArray<PictureId> Ids);
+
 /// <summary>The state of a picture.</summary>
 internal sealed record Picture
 {
@@ -63,53 +75,71 @@ internal sealed record Picture
     /// <see cref="CheckRepeatedUpload"/> and <see cref="CheckNotErased"/> come first, before the journal looks for a
     /// repeated command.
     /// </remarks>
-    public Decision<PictureEvent> Store(
-        Caller by,
-        OrganisationId owner,
-        PictureCaption caption,
-        bool mayOwn,
-        string hash
-    ) =>
+    public Decision<PictureEvent> Store(PictureId id, Caller by, PictureUpload upload, bool mayOwn) =>
         Owner switch
         {
-            _ when !by.MayEditFor(owner) => PictureRefusals.NotAnEditor,
+            _ when !by.MayEditFor(upload.Owner) => PictureRefusals.NotAnEditor,
             _ when !mayOwn => PictureRefusals.OwnerNotACentre,
             not null => PictureRefusals.Exists,
-            _ when PictureCaptionFields.All.Check(caption) is { } tooLong => tooLong,
-            _ => new PictureStored(owner, hash),
+            _ when PictureCaptionFields.All.Check(upload.Caption) is { } tooLong => tooLong,
+            _ => Decision
+                .Of<PictureEvent>(new PictureStored(upload.Owner, upload.Hash))
+                .Writing(StoredPictures.StoreStatements(id, upload.Photo, upload.Caption, upload.Files)),
         };
 
-    /// <summary>Replaces the caption.</summary>
+    /// <summary>Replaces the caption, and logs that words were removed from it.</summary>
     /// <param name="storedCaption">The current caption, of which the state has only the hash.</param>
-    public Decision<PictureEvent> Describe(
-        Caller by,
+    public Decision<PictureEvent> SetCaption(
+        PictureContext context,
         PictureCaption caption,
-        PictureCaption? storedCaption,
-        PictureChangeAudience audience
+        PictureCaption? storedCaption
+    ) =>
+        Describe(context, caption, storedCaption)
+            .Writing(StoredPictures.SetCaptionStatement(context.Id, caption))
+            .Writing(PictureRemovals.LogStatements(context.Stream, storedCaption?.Alt ?? "", caption.Alt, context.Now));
+
+    /// <summary>Records a caption without storing it, which the command of an item may have done.</summary>
+    public Decision<PictureEvent> Describe(
+        PictureContext context,
+        PictureCaption caption,
+        PictureCaption? storedCaption
     )
     {
-        var refusal = CheckEditor(by) ?? PictureCaptionFields.All.Check(caption, storedCaption);
+        var refusal = CheckEditor(context.By) ?? PictureCaptionFields.All.Check(caption, storedCaption);
         if (refusal is not null)
         {
             return refusal;
         }
 
         var hash = HashOfCaption(caption);
-        return hash == Caption ? Decision.AlreadySo : new PictureDescribed(hash, audience);
+        return hash == Caption ? Decision.AlreadySo : new PictureDescribed(hash, context.Audience);
     }
 
-    public Decision<PictureEvent> Remove(Caller by, PictureChangeAudience audience)
+    /// <param name="allCopies">Erased as well; null to erase only this picture.</param>
+    public Decision<PictureEvent> Remove(PictureContext context, CopiesOfPhoto? allCopies)
     {
-        bool? byStaff = by == Caller.System ? null : true;
-        return CheckEditor(by) is { } refusal ? refusal : new PictureRemoved(audience, byStaff);
+        if (CheckEditor(context.By) is { } refusal)
+        {
+            return refusal;
+        }
+
+        // Captions can name the people in the picture. The outbox has them erased also after a crash.
+        bool? byStaff = context.By == Caller.System ? null : true;
+        var removal = Decision
+            .Of<PictureEvent>(new PictureRemoved(context.Audience, byStaff))
+            .Writing(StoredPictures.EraseStatements(context.Id))
+            .Writing(OutboxCall.EnqueueStatement(context.Stream, context.Now));
+        return allCopies is null
+            ? removal
+            : removal.Writing(ErasedPhotos.EraseStatements(allCopies.Photo, allCopies.Ids, context.Now));
     }
 
     /// <summary>Records that the picture's files were erased with something else.</summary>
     /// <param name="isCopyOfErasedPhoto">True if staff erased another copy everywhere, and thereby this one.</param>
-    public Decision<PictureEvent> RecordErasure(PictureChangeAudience audience, bool isCopyOfErasedPhoto)
+    public Decision<PictureEvent> RemoveAfterErasure(PictureContext context, bool isCopyOfErasedPhoto)
     {
         bool? byStaff = isCopyOfErasedPhoto ? true : null;
-        return CheckEditor(Caller.System) is { } refusal ? refusal : new PictureRemoved(audience, byStaff);
+        return CheckEditor(context.By) is { } refusal ? refusal : new PictureRemoved(context.Audience, byStaff);
     }
 
     public Picture With(PictureEvent change) =>

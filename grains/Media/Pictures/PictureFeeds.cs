@@ -12,7 +12,7 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
     /// <summary>The maximum number of attempts while such entries come and go.</summary>
     private const int Attempts = 5;
 
-    public async Task<Outcome<Versioned<Picture>>> RecordWithFeedEvents(
+    public async Task<Outcome<Versioned<Picture>>> AppendWithFeedEvents(
         PictureId id,
         IJournal<Picture, PictureEvent> journal,
         Command command,

@@ -1,8 +1,5 @@
-using System.Security.Cryptography;
-using System.Text;
 using NetworkBackend.Ids;
 using NetworkBackend.Shared.Removals;
-using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Pictures;
@@ -24,6 +21,8 @@ internal sealed class PictureGrain(
 
     private PictureId Id => new(IdText);
 
+    private PictureAppearances Appearances => new(Id, readModel, GrainFactory);
+
     private bool IsStoredUnderExternalId => DerivedId.Matches(IdText) && Committed.Owner is not null;
 
     protected override bool Exists => Committed is { Owner: not null, IsRemoved: false };
@@ -41,55 +40,31 @@ internal sealed class PictureGrain(
             return await ViewForRepeatedUpload(command.By, cancellation);
         }
 
-        var photo = Photo.Of(owner, files);
-        var isErased = command.By.MayEditFor(owner) && await IsErasedEverywhere(photo, cancellation);
+        PictureUpload upload = new(owner, caption, files);
+        var isErased = command.By.MayEditFor(owner) && await IsErasedEverywhere(upload.Photo, cancellation);
         if (Picture.CheckNotErased(isErased) is { } refusal)
         {
             return refusal;
         }
 
-        var stored = await StoreDespiteErasure(command, owner, caption, files, cancellation);
-        if (stored.Succeeded && await IsErasedEverywhere(photo, CancellationToken.None))
+        var stored = await StoreUpload(command, upload, cancellation);
+        if (stored.Succeeded && await IsErasedEverywhere(upload.Photo, CancellationToken.None))
         {
             // The erasure was committed between the check and this upload.
-            await Erase(command.Step("erased"), statementsForCopies: [], CancellationToken.None);
+            await Erase(command.Step("erased"), allCopies: null, CancellationToken.None);
             return PictureRefusals.Erased;
         }
 
         return stored;
     }
 
-    public async Task<Outcome<PictureView>> StoreDespiteErasure(
+    public Task<Outcome<PictureView>> StoreDespiteErasure(
         Command command,
         OrganisationId owner,
         PictureCaption caption,
         ImmutableArray<PictureFile> files,
         CancellationToken cancellation
-    )
-    {
-        var isErased = command.By.MayEditFor(owner) && await lost.IsErasedUpload(IdText, cancellation);
-        if (Picture.CheckNotErased(isErased) is { } refusal)
-        {
-            return refusal;
-        }
-
-        // A member that cannot publish still has a logo, which its leaders upload.
-        var mayOwn = command.By.Role == Role.Leader || await GrainFactory.MayOwnMedia(owner, cancellation);
-        var digest = DigestOfFilesAndCaption(files, caption);
-        var statements = StoredPictures.StoreStatements(Id, Photo.Of(owner, files), caption, files);
-        var outcome = await Record(
-            command,
-            it => it.Store(command.By, owner, caption, mayOwn, digest),
-            AppendExtras.None with
-            {
-                ExtraStatements = statements,
-            },
-            cancellation
-        );
-        var stored = await ViewOfOutcome(outcome, cancellation);
-        var isOvertaken = stored.Refusal == PictureRefusals.Exists && IsStoredUnderExternalId;
-        return isOvertaken ? await ViewForRepeatedUpload(command.By, cancellation) : stored;
-    }
+    ) => StoreUpload(command, new PictureUpload(owner, caption, files), cancellation);
 
     public async Task<Outcome<PictureView>> SetCaption(
         Command command,
@@ -98,19 +73,14 @@ internal sealed class PictureGrain(
     )
     {
         var storedCaption = (await Get(cancellation)).Value?.Picture.Caption;
-        var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: false, cancellation);
-        var logged = PictureRemovals.LogStatements(Journal.Stream, storedCaption?.Alt ?? "", caption.Alt, clock.Now());
-        var extras = AppendExtras.None with
-        {
-            ExtraStatements = [StoredPictures.SetCaptionStatement(Id, caption), .. logged],
-        };
-        var outcome = await Record(
+        var context = await LoadContext(command.By, isRemoved: false, cancellation);
+        var outcome = await Execute(
             command,
-            it => it.Describe(command.By, caption, storedCaption, audience),
-            extras,
+            picture => picture.SetCaption(context, caption, storedCaption),
+            (current, _, _) => BuildView(current, cancellation),
             cancellation
         );
-        return await ViewOfOutcome(outcome, cancellation);
+        return outcome.WithRefusalOfView();
     }
 
     public async Task<bool> AnnounceCaption(Caller by, CancellationToken cancellation)
@@ -119,13 +89,12 @@ internal sealed class PictureGrain(
         var messages = await store.ReadOutbox(Journal.Stream, cancellation);
         if ((await Get(cancellation)).Value is { Picture.Caption: var caption })
         {
-            var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: false, cancellation);
-            Command command = new(by, $"{Id}:caption:{Guid.CreateVersion7():N}", Fingerprint: "");
-            var outcome = await Record(
-                command,
-                it => it.Describe(by, caption, storedCaption: caption, audience),
-                AppendExtras.SkipIfNoEvents,
-                cancellation
+            var context = await LoadContext(by, isRemoved: false, cancellation);
+            var outcome = await Execute(
+                new Command(by, $"{Id}:caption:{Guid.CreateVersion7():N}", Fingerprint: ""),
+                picture => picture.Describe(context, caption, storedCaption: caption),
+                cancellation,
+                CommandOptions.SkipsEmptyCommand
             );
             if (!outcome.Succeeded)
             {
@@ -143,9 +112,9 @@ internal sealed class PictureGrain(
 
     public override async Task<bool> DispatchOutbox(CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        var isErased = Exists && !(await Get(cancellation)).Succeeded;
-        if (isErased && !await RecordErasure(cancellation))
+        var found = await Get(cancellation);
+        var hasLostItsFiles = Exists && !found.Succeeded;
+        if (hasLostItsFiles && !await RemoveAfterErasure(cancellation))
         {
             return false;
         }
@@ -167,11 +136,11 @@ internal sealed class PictureGrain(
         // A restore has deleted the files before it repeats an erasure, so it reaches no other copy.
         if (await PhotoCopies.FindPhoto(readModel, Id, cancellation) is not { } photo)
         {
-            return await Erase(command, statementsForCopies: [], cancellation);
+            return await Erase(command, allCopies: null, cancellation);
         }
 
         var copies = await PhotoCopies.ListCopies(readModel, photo, cancellation);
-        var outcome = await Erase(command, ErasedPhotos.EraseStatements(photo, copies, clock.Now()), cancellation);
+        var outcome = await Erase(command, new CopiesOfPhoto(photo, copies), cancellation);
         if (outcome.Succeeded)
         {
             // One at a time, because copies share updates and feeds.
@@ -187,27 +156,24 @@ internal sealed class PictureGrain(
     public async Task<Outcome<PictureId>> RemoveUnused(Command command, CancellationToken cancellation)
     {
         var uses = await PictureUses.ListUses(readModel, Id, cancellation);
-        return uses.IsEmpty ? await Erase(command, statementsForCopies: [], cancellation) : Id;
+        return uses.IsEmpty ? await Erase(command, allCopies: null, cancellation) : Id;
     }
 
-    public async Task<Outcome<PictureView>> Get(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current
-            ? await BuildView(current, cancellation)
-            : PictureRefusals.NotFound;
-
-    protected override Task<Outcome<Versioned<Picture>>> AppendDecision(
-        Command command,
-        Func<Picture, Decision<PictureEvent>> decide,
-        CommandOptions options,
-        CancellationToken cancellation
-    ) => feeds.RecordWithFeedEvents(Id, Journal, command, decide, options, cancellation);
+    public async Task<Outcome<PictureView>> Get(CancellationToken cancellation)
+    {
+        var current = await Read(cancellation);
+        return Exists ? await BuildView(current, cancellation) : PictureRefusals.NotFound;
+    }
 
     public async Task<Outcome<PictureView>> GetForCaller(Caller by, CancellationToken cancellation)
     {
         var found = await Get(cancellation);
-        return !found.Succeeded || by.MayReadFor(found.Value.Owner) || await IsVisibleToCaller(by, cancellation)
-            ? found
-            : PictureRefusals.NotFound;
+        if (!found.Succeeded || by.MayReadFor(found.Value.Owner))
+        {
+            return found;
+        }
+
+        return await Appearances.IsVisibleTo(by, cancellation) ? found : PictureRefusals.NotFound;
     }
 
     public async Task<OrganisationId?> GetOwner(CancellationToken cancellation)
@@ -218,62 +184,72 @@ internal sealed class PictureGrain(
 
     public async Task<Outcome<ImmutableArray<PhotoUse>>> ListUsesOfCopies(Caller by, CancellationToken cancellation)
     {
-        await LoadCurrent(cancellation);
-        if (Committed.CheckEditor(by) is { } refusal)
+        var (picture, _) = await Read(cancellation);
+        return picture.CheckEditor(by) is { } refusal ? refusal : await Appearances.ListUsesOfCopies(by, cancellation);
+    }
+
+    protected override Task<Outcome<Versioned<Picture>>> AppendDecision(
+        Command command,
+        Func<Picture, Decision<PictureEvent>> decide,
+        CommandOptions options,
+        CancellationToken cancellation
+    ) => feeds.AppendWithFeedEvents(Id, Journal, command, decide, options, cancellation);
+
+    private async Task<Outcome<PictureView>> StoreUpload(
+        Command command,
+        PictureUpload upload,
+        CancellationToken cancellation
+    )
+    {
+        var isErased = command.By.MayEditFor(upload.Owner) && await lost.IsErasedUpload(IdText, cancellation);
+        if (Picture.CheckNotErased(isErased) is { } refusal)
         {
             return refusal;
         }
 
-        var photo = await PhotoCopies.FindPhoto(readModel, Id, cancellation);
-        var uses = photo is null ? [] : await PhotoCopies.ListUses(readModel, photo, cancellation);
-        List<PhotoUse> named = [];
-        foreach (var use in uses)
-        {
-            named.Add(use.Place == PhotoPlace.Activity ? await WithActivityTitle(use, by, cancellation) : use);
-        }
-
-        return named
-            .OrderByDescending(it => it.IsCurrent)
-            .ThenBy(it => it.Place)
-            .ThenBy(it => it.Title, StringComparer.OrdinalIgnoreCase)
-            .ToImmutableArray();
+        // A member that cannot publish still has a logo, which its leaders upload.
+        var mayOwn = command.By.Role == Role.Leader || await GrainFactory.MayOwnMedia(upload.Owner, cancellation);
+        var outcome = await Execute(
+            command,
+            picture => picture.Store(Id, command.By, upload, mayOwn),
+            (current, _, _) => BuildView(current, cancellation),
+            cancellation
+        );
+        var stored = outcome.WithRefusalOfView();
+        var isOvertaken = stored.Refusal == PictureRefusals.Exists && IsStoredUnderExternalId;
+        return isOvertaken ? await ViewForRepeatedUpload(command.By, cancellation) : stored;
     }
 
     private async Task<Outcome<PictureId>> Erase(
         Command command,
-        ImmutableArray<Statement> statementsForCopies,
+        CopiesOfPhoto? allCopies,
         CancellationToken cancellation
     )
     {
-        var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: true, cancellation);
-
-        // Captions can name the people in the picture. The outbox has them erased also after a crash.
-        var extras = AppendExtras.None with
-        {
-            ExtraStatements =
-            [
-                .. StoredPictures.EraseStatements(Id),
-                OutboxCall.EnqueueStatement(this, clock.Now()),
-                .. statementsForCopies,
-            ],
-        };
-        var outcome = await Record(command, it => it.Remove(command.By, audience), extras, cancellation);
+        var context = await LoadContext(command.By, isRemoved: true, cancellation);
+        var outcome = await Execute(command, picture => picture.Remove(context, allCopies), _ => Id, cancellation);
         if (outcome.Succeeded)
         {
             await DispatchOutbox(CancellationToken.None);
         }
 
-        return outcome.Select(_ => Id);
+        return outcome;
     }
 
     /// <summary>Records the removal of a picture that was erased with an item's text, or with another copy.</summary>
-    private async Task<bool> RecordErasure(CancellationToken cancellation)
+    private async Task<bool> RemoveAfterErasure(CancellationToken cancellation)
     {
-        var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: true, cancellation);
+        var context = await LoadContext(Caller.System, isRemoved: true, cancellation);
         var isCopy = await FindOwnErasedPhoto(cancellation) is not null;
         Command command = new(Caller.System, $"{Id}:erased", Fingerprint: "");
-        var outcome = await Record(command, it => it.RecordErasure(audience, isCopy), AppendExtras.None, cancellation);
+        var outcome = await Execute(command, picture => picture.RemoveAfterErasure(context, isCopy), cancellation);
         return outcome.Succeeded;
+    }
+
+    private async Task<PictureContext> LoadContext(Caller by, bool isRemoved, CancellationToken cancellation)
+    {
+        var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved, cancellation);
+        return new(Id, Journal.Stream, by, audience, clock.Now());
     }
 
     private async Task<bool> IsErasedEverywhere(Photo photo, CancellationToken cancellation) =>
@@ -284,50 +260,6 @@ internal sealed class PictureGrain(
     {
         var erased = await ErasedPhotos.FindAmong(readModel, [Id], cancellation);
         return erased.GetValueOrDefault(Id);
-    }
-
-    private async Task<PhotoUse> WithActivityTitle(PhotoUse use, Caller by, CancellationToken cancellation)
-    {
-        var activity = await GrainFactory.Activity(new(use.Item)).Get(by, cancellation);
-        return use with { Title = activity.Value?.Profile.Title };
-    }
-
-    private async Task<bool> IsVisibleToCaller(Caller by, CancellationToken cancellation)
-    {
-        foreach (var use in await PictureUses.ListUses(readModel, Id, cancellation))
-        {
-            if (use.Audience == PictureAudience.Everybody)
-            {
-                return true;
-            }
-
-            if (by.Organisation is null)
-            {
-                return false;
-            }
-
-            if (await IsInItemVisibleToCaller(use.GrainType, use.Id, by, cancellation))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
-
-    private async Task<bool> IsInItemVisibleToCaller(string kind, string id, Caller by, CancellationToken cancellation)
-    {
-        switch (kind)
-        {
-            case "update":
-                var update = await GrainFactory.Update(new(id)).Get(by, cancellation);
-                return update.Value?.Content.Pictures.Any(it => it.Id == Id) is true;
-            case "activity":
-                var activity = await GrainFactory.Activity(new(id)).Get(by, cancellation);
-                return activity.Value?.Profile.Picture == Id;
-            default:
-                return false;
-        }
     }
 
     /// <summary>
@@ -344,15 +276,6 @@ internal sealed class PictureGrain(
         return found.Succeeded ? found : PictureRefusals.Erased;
     }
 
-    private async Task<Outcome<PictureView>> ViewOfOutcome(
-        Outcome<Versioned<Picture>> outcome,
-        CancellationToken cancellation
-    )
-    {
-        var view = await outcome.Then(it => BuildView(it, cancellation));
-        return view.Value is { Refusal: { } refusal } ? refusal : view.Select(it => it.Value!);
-    }
-
     /// <summary>
     /// The files can be missing although the picture was never removed: redacting an update erases its pictures too.
     /// </summary>
@@ -360,16 +283,4 @@ internal sealed class PictureGrain(
         await GrainFactory.PictureQueries.ListByIds([Id], cancellation) is [var picture]
             ? new PictureView(current.State.Owner!.Value, current.Version, picture)
             : PictureRefusals.NotFound;
-
-    private static string DigestOfFilesAndCaption(ImmutableArray<PictureFile> files, PictureCaption caption)
-    {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        foreach (var file in files)
-        {
-            hash.AppendData(file.Content.AsSpan());
-        }
-
-        hash.AppendData(Encoding.UTF8.GetBytes(Picture.HashOfCaption(caption)));
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
-    }
 }

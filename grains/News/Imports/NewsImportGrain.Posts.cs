@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Removals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Imports;
@@ -20,48 +19,25 @@ internal sealed partial class NewsImportGrain
 
         var original = OriginalPostOf(update, post.Draft.Content);
         var match = await posts.FindMatchingUpdate(Centre, original, PostWriter.Mirror, cancellation);
-        var target = update;
-        if (match.MatchedCopy is { TextWrittenBy: PostWriter.Staff } writtenCopy)
+        if (await PrepareTarget(command.By, match, post, original, cancellation) is not { } target)
         {
-            // The mirror gets a stand-in, so that neither its corrections nor its deletion reach what staff wrote.
-            await GrainFactory
-                .Update(update)
-                .SuppressMirroredPost(Centre, post.ExternalId, writtenCopy.Id, cancellation);
-        }
-        else if (
-            match.MatchedCopy is { IsDraftInvitingOrPublished: true } twin
-            && twin.Id != update
-            && twin.WasFormerlyMirroredAs(update)
-        )
-        {
-            // Both ids are in use. This one gets its own update once their words differ.
-            if (twin.History.Update.IsLockedAgainstMirroring || await posts.HasTextOfPost(twin, original, cancellation))
-            {
-                return IgnoredResult(twin);
-            }
-        }
-        else if (match.MatchedCopy is { } copy)
-        {
-            if (!await TryAssignExternalId(command.By, match, post, original, cancellation))
-            {
-                return IgnoredResult(copy);
-            }
-
-            target = copy.Id;
+            return IgnoredResult(match.MatchedCopy!);
         }
 
         var outcome = await GrainFactory.Update(target).MirrorExternalPost(command, post, cancellation);
         if (outcome.Value is { Result: not MirrorResult.Unchanged })
         {
-            // Not the caller's token: a program that leaves must not leave an update without its address.
-            match = await posts.FindMatchingUpdate(Centre, original, PostWriter.Mirror, CancellationToken.None);
-            await RecordAliasAndReconcileCopies(match, update, command.By, CancellationToken.None);
+            await ReconcileMirroredPost(original, command.By);
         }
 
         return outcome;
     }
 
-    public async Task<Outcome<ExternalUpdate>> GetMirroredPost(Caller by, UpdateId update, CancellationToken cancellation)
+    public async Task<Outcome<ExternalUpdate>> GetMirroredPost(
+        Caller by,
+        UpdateId update,
+        CancellationToken cancellation
+    )
     {
         if (Update.CheckCanMirror(by, Centre) is { } refusal)
         {
@@ -73,7 +49,7 @@ internal sealed partial class NewsImportGrain
             return UpdateRefusals.NotFound;
         }
 
-        return new ExternalUpdate(copy.View, copy.History.Update.IsLockedAgainstMirroring, Result: null);
+        return new ExternalUpdate(copy.View, copy.IsLockedAgainstMirroring, Result: null);
     }
 
     public async Task<Outcome<UpdateView>> WithdrawMirroredPost(
@@ -92,9 +68,7 @@ internal sealed partial class NewsImportGrain
             return UpdateRefusals.NotFound;
         }
 
-        var isIgnored =
-            copy.IsMirrored && !copy.WasFormerlyMirroredAs(update) && copy.BlocksNewPostAtAddress(isPostListed: false);
-        if (!copy.IsMirroredAs(update) && !isIgnored)
+        if (!copy.IsDeletedWith(update))
         {
             // The post lives on under a new id, or was erased before the mirror came.
             return copy.View;
@@ -103,9 +77,7 @@ internal sealed partial class NewsImportGrain
         var outcome = await GrainFactory.Update(copy.Id).WithdrawMirroredPost(command, cancellation);
         if (outcome.Succeeded)
         {
-            var original = OriginalPostOf(update, outcome.Value.Content);
-            var match = await posts.FindMatchingUpdate(Centre, original, PostWriter.Mirror, CancellationToken.None);
-            await RecordAliasAndReconcileCopies(match, update, command.By, CancellationToken.None);
+            await ReconcileMirroredPost(OriginalPostOf(update, outcome.Value.Content), command.By);
         }
 
         return outcome;
@@ -114,7 +86,7 @@ internal sealed partial class NewsImportGrain
     public async Task<UpdateId> ReconcileExportedPost(OriginalPost post, CancellationToken cancellation)
     {
         var match = await posts.FindMatchingUpdate(Centre, post, PostWriter.Export, cancellation);
-        await RecordAliasAndReconcileCopies(match, post.Update, SystemEditor, cancellation);
+        await ReconcileCopies(match, post.Update, SystemEditor, cancellation);
         return (await posts.CopiesByDerivedId(Centre, post.Update, cancellation)).LastOrDefault()?.Id ?? post.Update;
     }
 
@@ -125,10 +97,10 @@ internal sealed partial class NewsImportGrain
         };
 
     private static ExternalUpdate IgnoredResult(PostCopy copy) =>
-        new(copy.View, copy.History.Update.IsLockedAgainstMirroring, MirrorResult.Ignored);
+        new(copy.View, copy.IsLockedAgainstMirroring, MirrorResult.Ignored);
 
-    /// <summary>Gives the matched update the post's external id. False if the post must be ignored instead.</summary>
-    private async Task<bool> TryAssignExternalId(
+    /// <summary>Chooses the update that a post is mirrored into, and prepares it. Null if the post is ignored.</summary>
+    private async Task<UpdateId?> PrepareTarget(
         Caller by,
         PostMatch match,
         ExternalPost post,
@@ -136,51 +108,78 @@ internal sealed partial class NewsImportGrain
         CancellationToken cancellation
     )
     {
-        var copy = match.MatchedCopy!;
-        var hasOtherId = copy.IsMirrored && !copy.IsMirroredAs(original.Update);
-        var isReleasedByOtherId =
-            hasOtherId && copy.History.IsPublishedOrScheduled && copy.TextWrittenBy == PostWriter.Mirror;
-        if (isReleasedByOtherId && !post.Draft.Publish)
+        var derived = original.Update;
+        if (match.MatchedCopy is not { } copy)
         {
-            // With the id, the next draft would count as a correction.
-            return false;
+            return derived;
         }
 
-        var isBlocked = hasOtherId && copy.BlocksNewPostAtAddress(isPostListed: false);
-        if (isBlocked && !copy.MayHaveSameDateAs(original))
+        if (copy.TextWrittenBy == PostWriter.Staff)
         {
-            // It may be another post. An alias would block it at every address, and let its deletion hit this one.
-            return false;
+            // The mirror gets a stand-in, so that neither its corrections nor its deletion reach what staff wrote.
+            await GrainFactory.Update(derived).SuppressMirroredPost(Centre, post.ExternalId, copy.Id, cancellation);
+            return derived;
+        }
+
+        if (copy.LivesOnAfterAlias(derived))
+        {
+            // Both ids are in use. This one gets its own update once their words differ.
+            var isIgnored = copy.IsLockedAgainstMirroring || await posts.HasTextOfPost(copy, original, cancellation);
+            return isIgnored ? null : derived;
+        }
+
+        if (copy.RejectsAliasOf(original, isPublished: post.Draft.Publish))
+        {
+            return null;
         }
 
         // Before the post can be corrected or reinstated, since staff may have acted on another stored copy.
-        await RecordAliasAndReconcileCopies(match, original.Update, by, cancellation);
+        await ReconcileCopies(match, derived, by, cancellation);
+        return await TryAssignExternalId(by, copy, post.ExternalId, original, cancellation) ? copy.Id : null;
+    }
+
+    /// <summary>Gives the matched update the post's external id. False if the post must be ignored instead.</summary>
+    private async Task<bool> TryAssignExternalId(
+        Caller by,
+        PostCopy copy,
+        string externalId,
+        OriginalPost original,
+        CancellationToken cancellation
+    )
+    {
         if (copy.IsMirroredAs(original.Update))
         {
             return true;
         }
 
-        if (copy.IsErased || (isBlocked && !await HasMoved()))
+        if (copy.IsErased)
         {
             return false;
         }
 
-        await GrainFactory.Update(copy.Id).AssignExternalId(by, post.ExternalId, original.Update, cancellation);
-        return true;
-
         // What staff have edited follows the new id too, so that deleting the old one does not withdraw it.
-        async Task<bool> HasMoved() =>
-            copy.IsDraftInvitingOrPublished
-            && await posts.IsSamePostWithNewId(copy, original, PostWriter.Mirror, cancellation);
+        if (copy.BlocksMirroredPost(original.Update) && !await HasMovedToNewId(copy, original, cancellation))
+        {
+            return false;
+        }
+
+        await GrainFactory.Update(copy.Id).AssignExternalId(by, externalId, original.Update, cancellation);
+        return true;
+    }
+
+    private async Task<bool> HasMovedToNewId(PostCopy copy, OriginalPost original, CancellationToken cancellation) =>
+        copy.IsDraftInvitingOrPublished
+        && await posts.IsSamePostWithNewId(copy, original, PostWriter.Mirror, cancellation);
+
+    /// <summary>Cannot be cancelled: a program that leaves must not leave an update without its address.</summary>
+    private async Task ReconcileMirroredPost(OriginalPost original, Caller by)
+    {
+        var match = await posts.FindMatchingUpdate(Centre, original, PostWriter.Mirror, CancellationToken.None);
+        await ReconcileCopies(match, original.Update, by, CancellationToken.None);
     }
 
     /// <summary>Records the post's id and address for its update, and reconciles stored copies.</summary>
-    private async Task RecordAliasAndReconcileCopies(
-        PostMatch match,
-        UpdateId derived,
-        Caller by,
-        CancellationToken cancellation
-    )
+    private async Task ReconcileCopies(PostMatch match, UpdateId derived, Caller by, CancellationToken cancellation)
     {
         // A source would create the update that a key names, so the key comes after the update.
         if (match.MatchedCopy is not { } copy)
@@ -190,22 +189,16 @@ internal sealed partial class NewsImportGrain
 
         if (copy.Id != derived && await knownItems.FindUpdateIdByAlias(Centre, derived, cancellation) is null)
         {
-            var logged = RemovalRows.LogRemovalStatement(
-                $"update/u:{copy.Id}",
-                LostItems.AliasLogEntry(derived.Value),
-                clock.Now()
-            );
-            await journal.Record(
-                CommandWithNewId($"alias:{derived}", Caller.System),
-                _ => Decision.Of<NewsImportEvent>(new AliasRecorded(copy.Id, derived)).Writing(logged),
-                CommandOptions.SkipsEmptyCommand,
+            await Execute(
+                $"alias:{derived}",
+                _ => CentreNewsImports.RecordAlias(copy.Id, derived, clock.Now()),
                 cancellation
             );
         }
 
         if (!match.NewKeys.IsEmpty)
         {
-            await RecordAsSystem($"address:{copy.Id}", _ => new AddressRecorded(copy.Id, match.NewKeys), cancellation);
+            await Execute($"address:{copy.Id}", _ => new AddressRecorded(copy.Id, match.NewKeys), cancellation);
         }
 
         if (by.MayPublishUpdates())

@@ -10,7 +10,8 @@ namespace NetworkBackend.Imports;
 /// Matches a centre's imported items and mirrored posts with its updates, and holds the proposals to merge duplicates.
 /// </summary>
 /// <remarks>
-/// <para>Not reentrant, so that an item is looked up and recorded before the next one is handled.</para>
+/// <para>Not reentrant, so that an item is looked up and recorded before the next one is handled. Sources call
+/// it and it calls updates, never the other way round, so no calls wait for each other.</para>
 /// <para>The server imports news from the feeds of the centres' own websites. Those feeds are unreliable: one post can
 /// change its URL and id, appear in several feeds, or lack a title. Yet no post may be imported twice, and a post that
 /// staff have withdrawn must not be imported again.</para>
@@ -31,7 +32,7 @@ internal sealed partial class NewsImportGrain(
     PostMatcher posts,
     PostCopies copies,
     TimeProvider clock
-) : Grain, INewsImportGrain
+) : EventSourcedGrain<CentreNewsImports, NewsImportEvent>(journal), INewsImportGrain
 {
     /// <summary>The overlap of two searches for duplicates, for updates that are published during a search.</summary>
     private static readonly TimeSpan overlap = TimeSpan.FromMinutes(1);
@@ -39,7 +40,12 @@ internal sealed partial class NewsImportGrain(
     private readonly ItemMatcher _matcher = new(knownItems);
     private DateTimeOffset? _readUntil;
 
-    private OrganisationId Centre => new(GrainAccess.IdOf(this.GetPrimaryKeyString()));
+    private OrganisationId Centre => new(IdText);
+
+    private Caller SystemEditor => new(Person: null, Centre, Role.Editor, Scopes: [], Key: null);
+
+    /// <summary>Also without events, because it remembers how far it has searched for duplicates.</summary>
+    protected override bool Exists => true;
 
     public async Task<TakenAs> ImportItem(IncomingItem item, CancellationToken cancellation)
     {
@@ -65,7 +71,7 @@ internal sealed partial class NewsImportGrain(
         var id = DeriveUpdateId(
             match.HasUniqueFirstKey ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}"
         );
-        await RecordAsSystem(
+        await Execute(
             $"take:{id}",
             _ => CentreNewsImports.RecordImportedItem(id, item.Source, match.NewKeys, item.IsHeld),
             cancellation
@@ -82,6 +88,11 @@ internal sealed partial class NewsImportGrain(
         return TakenAs.New;
     }
 
+    public Task WithdrawItem(Command command, UpdateId update, bool isComment, CancellationToken cancellation) =>
+        isComment
+            ? GrainFactory.Update(update).Withdraw(command, WithdrawalReasons.Comment, cancellation)
+            : GrainFactory.Update(update).WithdrawMissingPost(command, cancellation);
+
     public async Task MergeDuplicates(CancellationToken cancellation)
     {
         var now = clock.Now();
@@ -90,52 +101,30 @@ internal sealed partial class NewsImportGrain(
             _readUntil ?? now - KnownItems.Window,
             cancellation
         );
-        if (!ownItems.IsEmpty)
+        var recentItems = ownItems.IsEmpty ? [] : await knownItems.ListAroundTime(Centre, now, cancellation);
+        var imported = recentItems.Where(it =>
+            it is { IsWrittenByStaff: false, State: UpdateState.Draft or UpdateState.Published }
+        );
+        foreach (var item in imported)
         {
-            var imported = (await knownItems.ListAroundTime(Centre, now, cancellation))
-                .Where(it => it is { IsWrittenByStaff: false, State: UpdateState.Draft or UpdateState.Published })
-                .ToList();
-            foreach (var item in imported)
-            {
-                if (await FindOwnDuplicate(item, ownItems, cancellation) is { } twin)
-                {
-                    var command = CommandWithNewId($"merge:{item.Update}", SystemEditor);
-                    await GrainFactory.Update(item.Update).MergeIntoOwnUpdate(command, twin.Update, cancellation);
-                }
-                else
-                {
-                    await ProposeMergeIfSimilar(
-                        item.Update,
-                        item.ImportedFromSource!.Value,
-                        item.TitleAndText,
-                        ownItems,
-                        cancellation
-                    );
-                }
-            }
+            await MergeOrProposeMerge(item, ownItems, cancellation);
         }
 
         _readUntil = now - overlap;
     }
 
-    public async Task<Outcome<MergeProposal>> DismissMergeProposal(
+    public Task<Outcome<MergeProposal>> DismissMergeProposal(
         Command command,
         UpdateId imported,
         UpdateId into,
         CancellationToken cancellation
-    )
-    {
-        MergePair pair = new(imported, into);
-        var outcome = await journal.Record(
+    ) =>
+        Execute(
             command,
-            it => it.Dismiss(command.By, Centre, pair),
-            CommandOptions.None,
+            it => it.Dismiss(command.By, Centre, new MergePair(imported, into)),
+            _ => new MergeProposal(0, imported, into, clock.Now()),
             cancellation
         );
-        return outcome.Select(_ => new MergeProposal(0, imported, into, clock.Now()));
-    }
-
-    private Caller SystemEditor => new(Person: null, Centre, Role.Editor, Scopes: [], Key: null);
 
     /// <summary>Adds the item's new keys to a known update, and imports its changes.</summary>
     private async Task<TakenAs> ImportIntoKnownUpdate(
@@ -147,7 +136,7 @@ internal sealed partial class NewsImportGrain(
     {
         if (!keys.IsEmpty)
         {
-            await RecordAsSystem(
+            await Execute(
                 $"know:{update}",
                 _ => CentreNewsImports.RecordRecognisedItem(update, item.Source, keys),
                 cancellation
@@ -211,6 +200,23 @@ internal sealed partial class NewsImportGrain(
         };
     }
 
+    private async Task MergeOrProposeMerge(
+        KnownItem imported,
+        ImmutableArray<KnownItem> ownItems,
+        CancellationToken cancellation
+    )
+    {
+        if (await FindOwnDuplicate(imported, ownItems, cancellation) is { } twin)
+        {
+            var command = CommandWithNewId($"merge:{imported.Update}", SystemEditor);
+            await GrainFactory.Update(imported.Update).MergeIntoOwnUpdate(command, twin.Update, cancellation);
+            return;
+        }
+
+        var source = imported.ImportedFromSource!.Value;
+        await ProposeMergeIfSimilar(imported.Update, source, imported.TitleAndText, ownItems, cancellation);
+    }
+
     /// <summary>
     /// Proposes to merge an imported update into the centre's most similar own update, if it is similar enough. A
     /// person decides.
@@ -231,7 +237,7 @@ internal sealed partial class NewsImportGrain(
         if (likeliest.Likeness >= TextSimilarity.Asked)
         {
             MergePair pair = new(imported, likeliest.Update);
-            await RecordAsSystem($"propose:{imported}", it => it.ProposeMerge(pair, source), cancellation);
+            await Execute($"propose:{imported}", it => it.ProposeMerge(pair, source), cancellation);
         }
     }
 
@@ -263,11 +269,12 @@ internal sealed partial class NewsImportGrain(
         return null;
     }
 
-    private Task<Outcome<Versioned<CentreNewsImports>>> RecordAsSystem(
+    /// <summary>Carries out a command of the server itself.</summary>
+    private Task<Outcome<Versioned<CentreNewsImports>>> Execute(
         string operation,
         Func<CentreNewsImports, Decision<NewsImportEvent>> decide,
         CancellationToken cancellation
-    ) => journal.Record(CommandWithNewId(operation, Caller.System), decide, CommandOptions.SkipsEmptyCommand, cancellation);
+    ) => Execute(CommandWithNewId(operation, Caller.System), decide, cancellation, CommandOptions.SkipsEmptyCommand);
 
     /// <summary>
     /// A command with a new id each time, because the state decides what it does. The same text can appear, disappear

@@ -13,11 +13,13 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
 
     public bool IsMirrored => History.Update.Mirror is not null;
 
+    public bool IsLockedAgainstMirroring => History.Update.IsLockedAgainstMirroring;
+
     /// <summary>True if it holds work of staff, which merging it away would lose.</summary>
     public bool IsEditedByStaff =>
         TextWrittenBy switch
         {
-            PostWriter.Mirror => History.Update.IsLockedAgainstMirroring || History.Update.AcceptedCentres.Any(),
+            PostWriter.Mirror => IsLockedAgainstMirroring || History.Update.AcceptedCentres.Any(),
             _ => History.IsEditedByStaff || History.HasErasures || View.Centres.Length > 1,
         };
 
@@ -49,6 +51,34 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
     public bool WasFormerlyMirroredAs(UpdateId derived) =>
         IsMirrored && !IsMirroredAs(derived) && (Id == derived || History.LaterExternalIdAliases.Contains(derived));
 
+    /// <summary>True if that id was only an alias of it, and it is in use under the id that took over.</summary>
+    public bool LivesOnAfterAlias(UpdateId derived) =>
+        IsDraftInvitingOrPublished && Id != derived && WasFormerlyMirroredAs(derived);
+
+    /// <summary>True if it has another external id, and keeps a post with this one from its address.</summary>
+    public bool BlocksMirroredPost(UpdateId derived) =>
+        IsMirroredUnderOtherId(derived) && BlocksNewPostAtAddress(isPostListed: false);
+
+    /// <summary>True if a mirror's deletion of this id reaches it: it has the id, or has kept that post out.</summary>
+    public bool IsDeletedWith(UpdateId derived) =>
+        IsMirroredAs(derived) || (BlocksMirroredPost(derived) && !WasFormerlyMirroredAs(derived));
+
+    /// <summary>True if the id of a post at its address must not even become an alias of it.</summary>
+    /// <param name="isPublished">False if the mirror sends the post as a draft.</param>
+    public bool RejectsAliasOf(OriginalPost post, bool isPublished)
+    {
+        var isPublishedByOtherId =
+            IsMirroredUnderOtherId(post.Update) && History.IsPublishedOrScheduled && TextWrittenBy == PostWriter.Mirror;
+        if (isPublishedByOtherId && !isPublished)
+        {
+            // With the id, the next draft would count as a correction.
+            return true;
+        }
+
+        // It may be another post. An alias would block it at every address, and let its deletion hit this one.
+        return BlocksMirroredPost(post.Update) && !MayHaveSameDateAs(post);
+    }
+
     /// <summary>True if no new post may come in at its address: that could bring back what staff took away.</summary>
     public bool BlocksNewPostAtAddress(bool isPostListed) =>
         RemovalAppliesToAllCopies
@@ -65,4 +95,6 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
         && View.Content.Texts.All(it =>
             DuplicateRules.IsNewItemOnSamePage(post.Title, post.Published, it.Title, View.Published!.Value)
         );
+
+    private bool IsMirroredUnderOtherId(UpdateId derived) => IsMirrored && !IsMirroredAs(derived);
 }

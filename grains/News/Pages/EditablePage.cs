@@ -28,6 +28,14 @@ internal sealed record EditablePage
     /// <summary>True for editors of the centre that it belongs to.</summary>
     public bool IsCentreEditor(Caller by) => Centre is { } centre && by.MayEditFor(centre);
 
+    /// <summary>The content that a change asks for. Files that stay as they are need no check, and are left out.</summary>
+    public RequestedPageContent ToRequestedContent(PageChange change, OrganisationId? newOwnerCentre)
+    {
+        ImmutableArray<FileId>? replacementFiles =
+            change.Files is { } files && !files.SequenceEqual(Files) ? [.. files.Distinct()] : null;
+        return new(change.Texts, change.Texts.ToTextHashes(), newOwnerCentre, replacementFiles, change.ErasesEarlier);
+    }
+
     /// <summary>Creates the page, and never replaces one.</summary>
     public Decision<PageEvent> Create(
         PageContext context,
@@ -45,11 +53,16 @@ internal sealed record EditablePage
     }
 
     /// <summary>Creates the page, or replaces its content.</summary>
-    public Decision<PageEvent> Write(PageContext context, RequestedPageContent requested, DateTimeOffset now) =>
-        CheckEditor(context) ?? SetContent(context, requested, now);
+    public Decision<PageEvent> Write(PageContext context, PageId id, RequestedPageContent requested, DateTimeOffset now)
+    {
+        var decision = CheckEditor(context) ?? SetContent(context, requested, now);
+        return requested.ErasesEarlier
+            ? EraseOtherContent(decision, id, requested.Hashes, requested.ReplacementFiles ?? Files)
+            : decision;
+    }
 
-    public Decision<PageEvent> Remove(PageContext context) =>
-        CheckEditorOfExistingPage(context) is { } refusal ? refusal : new PageRemoved();
+    public Decision<PageEvent> Remove(PageContext context, PageId id) =>
+        CheckEditorOfExistingPage(context) ?? EraseOtherContent(new PageRemoved(), id, keptTexts: [], keptFiles: []);
 
     /// <summary>Why the caller cannot remove the page or read its earlier versions; null if they can.</summary>
     public Refusal? CheckEditorOfExistingPage(PageContext context) =>
@@ -84,8 +97,20 @@ internal sealed record EditablePage
             return Decision.AlreadySo;
         }
 
-        return new PageWritten(requested.Hashes, now, requested.NewOwnerCentre, files.IsEmpty ? null : files);
+        PageWritten written = new(requested.Hashes, now, requested.NewOwnerCentre, files.IsEmpty ? null : files);
+        var texts = requested.Texts.Select(it => StoredTextFactory.ToSearchable(it.Title, it.Body));
+        return Decision.Of<PageEvent>(written).Storing(texts);
     }
+
+    private static Decision<PageEvent> EraseOtherContent(
+        Decision<PageEvent> decision,
+        PageId id,
+        ImmutableArray<TextHash> keptTexts,
+        ImmutableArray<FileId> keptFiles
+    ) =>
+        decision
+            .DeletingAllExcept([.. keptTexts.Select(it => it.Hash)])
+            .Writing(FileTables.EraseUnusedFilesStatements(id, keptFiles));
 
     private static bool MayCreate(PageContext context, PageId id, OrganisationId? owner)
     {

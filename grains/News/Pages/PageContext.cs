@@ -30,9 +30,11 @@ internal sealed record PageContext(Caller By, bool MayEditAllPages)
 /// <param name="Hashes">The hashes of the texts. Events hold only these, so that the texts can be erased.</param>
 /// <param name="NewOwnerCentre">The centre that the page belongs to from now on; null to change nothing.</param>
 /// <param name="ReplacementFiles">Its files from now on; null to change nothing.</param>
+/// <param name="ErasesEarlier">True to erase all other texts of the page, and the files that only they had.</param>
 internal sealed record RequestedPageContent(
     ImmutableArray<UpdateText> Texts,
     ImmutableArray<TextHash> Hashes,
     OrganisationId? NewOwnerCentre = null,
-    ImmutableArray<FileId>? ReplacementFiles = null
+    ImmutableArray<FileId>? ReplacementFiles = null,
+    bool ErasesEarlier = false
 );

@@ -1,4 +1,3 @@
-using NetworkBackend.Files;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
@@ -15,23 +14,15 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
 {
     private PageId Id => new(IdText);
 
-    private EditablePage Page => Committed;
-
-    protected override bool Exists => Page.Exists;
+    protected override bool Exists => Committed.Exists;
 
     public Task<Outcome<PageView>> Revise(Command command, PageChange change, CancellationToken cancellation) =>
-        WritePageContent(command, change, centre: null, cancellation);
+        Write(command, change, centre: null, cancellation);
 
     public async Task<Outcome<PageView>> Create(Command command, NewPage page, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        var texts = page.Content.Texts;
-        RequestedPageContent requested = new(
-            texts,
-            texts.ToTextHashes(),
-            page.Centre,
-            RequestedFilesIfChanged(page.Content)
-        );
+        var current = await Read(cancellation);
+        var requested = current.State.ToRequestedContent(page.Content, page.Centre);
         var context = await LoadContext(command.By, requested, cancellation);
         if (page.Centre is { } centre)
         {
@@ -39,17 +30,12 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
             context = context with { IsForActiveCentre = found.Value is { Closing: null } };
         }
 
-        var extras = AppendExtras.None with
-        {
-            Texts = [.. texts.Select(it => StoredTextFactory.ToSearchable(it.Title, it.Body))],
-        };
-        var outcome = await Record(
+        return await Execute(
             command,
             it => it.Create(context, Id, requested, clock.GetUtcNow()),
-            extras,
+            (written, _, _) => lookup.BuildView(Id, written, requested.Texts, cancellation),
             cancellation
         );
-        return await outcome.Then(it => lookup.BuildView(Id, it, texts, cancellation));
     }
 
     public Task<Outcome<PageView>> Import(
@@ -57,7 +43,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         OrganisationId? centre,
         ImmutableArray<UpdateText> texts,
         CancellationToken cancellation
-    ) => WritePageContent(command, new PageChange(texts), centre, cancellation);
+    ) => Write(command, new PageChange(texts), centre, cancellation);
 
     public async Task<Outcome<ImmutableArray<TextVersion>>> ListVersions(
         Caller by,
@@ -66,12 +52,11 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         CancellationToken cancellation
     )
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        DeactivateSoonIfUnknown();
+        var (page, _) = await Read(cancellation);
 
         // Editors of the page's own centre need no look-up.
-        var context = Page.IsCentreEditor(by) ? new(by, MayEditAllPages: false) : await LoadContext(by, cancellation);
-        if (Page.CheckEditorOfExistingPage(context) is { } refusal)
+        var context = page.IsCentreEditor(by) ? new(by, MayEditAllPages: false) : await LoadContext(by, cancellation);
+        if (page.CheckEditorOfExistingPage(context) is { } refusal)
         {
             return refusal;
         }
@@ -82,19 +67,13 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
     public async Task<Outcome<PageId>> Remove(Command command, CancellationToken cancellation)
     {
         var context = await LoadContext(command.By, cancellation);
-        var extras = AppendExtras.None with { ExtraStatements = EraseOtherContentStatements(texts: [], files: []) };
-        var outcome = await Record(command, page => page.Remove(context), extras, cancellation);
-        return outcome.Select(_ => Id);
+        return await Execute(command, page => page.Remove(context, Id), _ => Id, cancellation);
     }
 
     public async Task<Outcome<PageView>> Get(CancellationToken cancellation)
     {
-        if (await LoadCurrent(cancellation) is not { } current)
-        {
-            return PageRefusals.NotFound;
-        }
-
-        return await lookup.BuildView(Journal.Stream, Id, current, cancellation);
+        var current = await Read(cancellation);
+        return Exists ? await lookup.BuildView(Journal.Stream, Id, current, cancellation) : PageRefusals.NotFound;
     }
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
@@ -106,35 +85,22 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         }
     }
 
-    private async Task<Outcome<PageView>> WritePageContent(
+    private async Task<Outcome<PageView>> Write(
         Command command,
         PageChange change,
         OrganisationId? centre,
         CancellationToken cancellation
     )
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        RequestedPageContent requested = new(
-            change.Texts,
-            change.Texts.ToTextHashes(),
-            centre,
-            RequestedFilesIfChanged(change)
-        );
+        var current = await Read(cancellation);
+        var requested = current.State.ToRequestedContent(change, centre);
         var context = await LoadContext(command.By, requested, cancellation);
-        AppendExtras extras = new(
-            Texts: [.. change.Texts.Select(it => StoredTextFactory.ToSearchable(it.Title, it.Body))],
-            ExtraStatements: change.ErasesEarlier
-                ? EraseOtherContentStatements(requested.Hashes, requested.ReplacementFiles ?? Page.Files)
-                : []
-        );
-
-        var outcome = await Record(
+        return await Execute(
             command,
-            page => page.Write(context, requested, clock.GetUtcNow()),
-            extras,
+            page => page.Write(context, Id, requested, clock.GetUtcNow()),
+            (written, _, _) => lookup.BuildView(Id, written, requested.Texts, cancellation),
             cancellation
         );
-        return await outcome.Then(page => lookup.BuildView(Id, page, change.Texts, cancellation));
     }
 
     private async Task<PageContext> LoadContext(Caller by, CancellationToken cancellation) =>
@@ -149,23 +115,10 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         var context = await LoadContext(by, cancellation);
         if (requested.ReplacementFiles is { } files)
         {
-            context = await lookup.AddFileFacts(context, Page, files, cancellation);
+            context = await lookup.AddFileFacts(context, Committed, files, cancellation);
         }
 
         var stored = await Get(cancellation);
         return context with { StoredTexts = stored.Value?.Texts ?? [] };
     }
-
-    /// <summary>The files that a change asks for; null if they stay as they are.</summary>
-    private ImmutableArray<FileId>? RequestedFilesIfChanged(PageChange change) =>
-        change.Files is { } files && !files.SequenceEqual(Page.Files) ? [.. files.Distinct()] : null;
-
-    private ImmutableArray<Statement> EraseOtherContentStatements(
-        ImmutableArray<TextHash> texts,
-        ImmutableArray<FileId> files
-    ) =>
-        [
-            ErasedTexts.DeleteAllExceptStatement(Journal.Stream, texts.Select(it => it.Hash)),
-            .. FileTables.EraseUnusedFilesStatements(Id, files),
-        ];
 }

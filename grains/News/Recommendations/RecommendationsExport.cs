@@ -16,7 +16,7 @@ internal sealed class RecommendationsExport(
             range,
             it => !it.Items.IsEmpty,
             it =>
-                RecommendationsGrain.BuildView(
+                RecommendationViews.Load(
                     store,
                     it.Stream,
                     new UpdateId(it.Id),

@@ -77,13 +77,6 @@ internal sealed record ReportRecommendations
     /// <summary>The highest number so far. None is used twice.</summary>
     public int Last { get; init; }
 
-    /// <summary>The texts of a new list, as they are stored. One that did not change keeps its hash.</summary>
-    public ImmutableArray<StoredText> TextsToStore(ImmutableArray<WrittenRecommendation> items)
-    {
-        var last = Last;
-        return [.. items.Select(it => TextToStore(it.Number ?? ++last, it))];
-    }
-
     /// <summary>
     /// The text of a new answer or observation, as it is stored. One that repeats the last keeps its hash.
     /// </summary>
@@ -114,15 +107,14 @@ internal sealed record ReportRecommendations
     }
 
     /// <param name="items">All recommendations, in their order.</param>
-    /// <param name="texts">Their texts, from <see cref="TextsToStore"/>.</param>
     public Decision<RecommendationEvent> Write(
         Caller by,
         ReportFacts report,
         ImmutableArray<WrittenRecommendation> items,
-        ImmutableArray<StoredText> texts,
         DateTimeOffset now
     )
     {
+        var texts = TextsToStore(items);
         var last = Last;
         ImmutableArray<ListedRecommendation> listed =
         [
@@ -146,12 +138,13 @@ internal sealed record ReportRecommendations
             Items.Select(it => new ListedRecommendation(it.Number, it.Service, it.LastWrittenEntry.Hash ?? ""))
         );
         RecommendationsChanged changed = new(report.OwnerCentre, listed, now, report.IsPublic);
-        return AppendErasureEvent(
+        var decision = AppendErasure(
             isSame ? [] : [changed],
             isSame ? this : With(changed),
             RecommendationStep.Written,
             [.. items.Where(it => it is { ErasesEarlier: true, Number: not null }).Select(it => it.Number!.Value)]
         );
+        return decision.Storing(texts);
     }
 
     private static Refusal? CheckWrittenRecommendations(
@@ -192,7 +185,6 @@ internal sealed record ReportRecommendations
 
     /// <param name="number">The number of the recommendation.</param>
     /// <param name="answer">What the service answers.</param>
-    /// <param name="hash">The hash of its text.</param>
     /// <param name="erasesEarlier">True to erase earlier answers to it.</param>
     /// <param name="today">The current day in Norway.</param>
     public Decision<RecommendationEvent> Answer(
@@ -200,7 +192,6 @@ internal sealed record ReportRecommendations
         ReportFacts report,
         int number,
         RecommendationAnswer answer,
-        string? hash,
         bool erasesEarlier,
         DateTimeOffset now,
         DateOnly today
@@ -229,20 +220,17 @@ internal sealed record ReportRecommendations
             return refusal;
         }
 
+        var storedText = TextToStore(number, RecommendationStep.Answered, answer.Text)!;
         RecommendationHistoryEntry entry = new(
             RecommendationStep.Answered,
             now,
             answering,
-            hash,
+            storedText.Hash,
             answer.Answer,
             answer.Again
         );
-        return RecordStepUnlessRepeated(
-            recommendation,
-            entry,
-            new RecommendationAnswered(number, entry, report.IsPublic),
-            erasesEarlier
-        );
+        RecommendationAnswered answered = new(number, entry, report.IsPublic);
+        return AddStepUnlessRepeated(recommendation, entry, answered, erasesEarlier).Storing(storedText);
     }
 
     /// <summary>
@@ -253,7 +241,6 @@ internal sealed record ReportRecommendations
         ReportFacts report,
         int number,
         string text,
-        string? hash,
         DateOnly? again,
         bool erasesEarlier,
         DateTimeOffset now,
@@ -282,20 +269,17 @@ internal sealed record ReportRecommendations
             return refusal;
         }
 
-        RecommendationHistoryEntry entry = new(RecommendationStep.Seen, now, observer, hash, Again: again);
-        return RecordStepUnlessRepeated(
-            recommendation,
-            entry,
-            new RecommendationSeen(number, entry, report.IsPublic),
-            erasesEarlier
-        );
+        var storedText = TextToStore(number, RecommendationStep.Seen, text)!;
+        RecommendationHistoryEntry entry = new(RecommendationStep.Seen, now, observer, storedText.Hash, Again: again);
+        RecommendationSeen seen = new(number, entry, report.IsPublic);
+        return AddStepUnlessRepeated(recommendation, entry, seen, erasesEarlier).Storing(storedText);
     }
 
     /// <summary>Erases all of them with the report.</summary>
     public Decision<RecommendationEvent> EraseAll(DateTimeOffset now) =>
         Items.IsEmpty
             ? Decision.AlreadySo
-            : AppendErasureEvent([new RecommendationsChanged(Owner, [], now, IsPublic: false)], None, default, []);
+            : AppendErasure([new RecommendationsChanged(Owner, [], now, IsPublic: false)], None, default, []);
 
     public Recommendation? Find(int number) => Items.FirstOrDefault(it => it.Number == number);
 
@@ -346,7 +330,7 @@ internal sealed record ReportRecommendations
     }
 
     /// <summary>Records a step, unless it repeats the last one.</summary>
-    private Decision<RecommendationEvent> RecordStepUnlessRepeated(
+    private Decision<RecommendationEvent> AddStepUnlessRepeated(
         Recommendation recommendation,
         RecommendationHistoryEntry entry,
         RecommendationEvent change,
@@ -354,7 +338,7 @@ internal sealed record ReportRecommendations
     )
     {
         var isSame = recommendation.Entries[^1] with { At = entry.At } == entry;
-        return AppendErasureEvent(
+        return AppendErasure(
             isSame ? [] : [change],
             isSame ? this : With(change),
             entry.Step,
@@ -369,7 +353,7 @@ internal sealed record ReportRecommendations
     /// <param name="after">The state after them.</param>
     /// <param name="step">The kind of steps whose earlier texts are erased.</param>
     /// <param name="numbers">The recommendations with these steps.</param>
-    private Decision<RecommendationEvent> AppendErasureEvent(
+    private Decision<RecommendationEvent> AppendErasure(
         ImmutableArray<RecommendationEvent> changes,
         ReportRecommendations after,
         RecommendationStep step,
@@ -390,7 +374,7 @@ internal sealed record ReportRecommendations
                 .Except(current)
                 .OfType<string>(),
         ];
-        return hashes.IsEmpty ? changes : changes.Add(new RecommendationsRedacted(hashes));
+        return hashes.IsEmpty ? changes : Decision.Of(changes.Add(new RecommendationsRedacted(hashes))).Erasing(hashes);
     }
 
     private static Refusal? CheckCanAnswer(ReportFacts report, string text, DateOnly? again, DateOnly today)
@@ -417,6 +401,13 @@ internal sealed record ReportRecommendations
         report.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published
             ? null
             : UpdateRefusals.IsWithdrawn;
+
+    /// <summary>The texts of a new list, as they are stored. One that did not change keeps its hash.</summary>
+    private ImmutableArray<StoredText> TextsToStore(ImmutableArray<WrittenRecommendation> items)
+    {
+        var last = Last;
+        return [.. items.Select(it => TextToStore(it.Number ?? ++last, it))];
+    }
 
     private StoredText TextToStore(int number, WrittenRecommendation item)
     {

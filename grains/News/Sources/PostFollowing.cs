@@ -1,9 +1,10 @@
+using NetworkBackend.Imports;
 using NetworkBackend.Sources.WordPress;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Sources;
 
-/// <summary>The steps of a poll between reading a feed and importing its items, and its withdrawals.</summary>
+/// <summary>The steps of a poll after reading a feed. Items and withdrawals pass the centre's import grain.</summary>
 internal sealed class PostFollowing(
     WordPressFollower wordPress,
     SourcePictures pictures,
@@ -50,24 +51,52 @@ internal sealed class PostFollowing(
         return [.. live.Select(it => it.Update)];
     }
 
-    /// <summary>Withdraws posts that have left their website, until they are back.</summary>
-    public async Task WithdrawMissing(Caller by, ImmutableArray<UpdateId> updates, CancellationToken cancellation)
+    /// <summary>Imports the poll's items, and withdraws the posts that have left their website.</summary>
+    public async Task<List<(IncomingItem Item, TakenAs As)>> ImportAndWithdraw(
+        OrganisationId centre,
+        SourcePollResult poll
+    )
+    {
+        var imports = grains.NewsImport(centre);
+        List<(IncomingItem Item, TakenAs As)> outcomes = [];
+        foreach (var item in poll.NewOrChangedItems)
+        {
+            var incoming = item with { SourceMoved = poll.NextPollRecord.Moved };
+            outcomes.Add((item, await imports.ImportItem(incoming, CancellationToken.None)));
+        }
+
+        // Not as the server, whose withdrawals a restore does not repeat.
+        Caller editor = new(Person: null, centre, Role.Editor, Scopes: [], Key: null);
+        await Withdraw(editor, centre, poll.PostsToWithdraw, areComments: false, CancellationToken.None);
+        await imports.MergeDuplicates(CancellationToken.None);
+        return outcomes;
+    }
+
+    /// <summary>Withdraws those of some updates that the source's review lists.</summary>
+    public Task WithdrawReviewed(
+        Caller by,
+        Source source,
+        ImmutableArray<UpdateId> updates,
+        CancellationToken cancellation
+    )
+    {
+        var areComments = source.Reason == SourceView.CommentsCode;
+        return Withdraw(by, source.Centre, source.ListedAmong(updates), areComments, cancellation);
+    }
+
+    private async Task Withdraw(
+        Caller by,
+        OrganisationId centre,
+        ImmutableArray<UpdateId> updates,
+        bool areComments,
+        CancellationToken cancellation
+    )
     {
         foreach (var update in updates)
         {
-            await grains.Update(update).WithdrawMissingPost(NewCommand(by, update), cancellation);
+            // The id is new each time, because a post can leave, return and leave again.
+            Command command = new(by, $"source:withdraw:{update}:{Guid.CreateVersion7()}", Fingerprint: "");
+            await grains.NewsImport(centre).WithdrawItem(command, update, areComments, cancellation);
         }
     }
-
-    public async Task WithdrawComments(Caller by, ImmutableArray<UpdateId> updates, CancellationToken cancellation)
-    {
-        foreach (var update in updates)
-        {
-            await grains.Update(update).Withdraw(NewCommand(by, update), WithdrawalReasons.Comment, cancellation);
-        }
-    }
-
-    /// <summary>The id is new each time, because a post can leave, return and leave again.</summary>
-    private static Command NewCommand(Caller by, UpdateId update) =>
-        new(by, $"source:withdraw:{update}:{Guid.CreateVersion7()}", Fingerprint: "");
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Sources.Scheduling;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Sources;
@@ -37,7 +38,7 @@ internal sealed record Source
     public static Refusal? CheckCentreNotClosedDown(bool isClosed) => isClosed ? CentreRefusals.Closed : null;
 
     /// <summary>Registers the source. <see cref="CheckCentreNotClosedDown"/> comes before these rules.</summary>
-    public Decision<SourceEvent> Register(Caller by, SourceDraft draft, bool isCentre, DateTimeOffset now)
+    public Decision<SourceEvent> Register(SourceId id, Caller by, SourceDraft draft, bool isCentre, DateTimeOffset now)
     {
         if (Settings is not null)
         {
@@ -57,7 +58,30 @@ internal sealed record Source
         var isHeld = draft.IsHeld || !by.MayPublishUpdates();
         SourceSettings settings = new(draft.Address, draft.Label, draft.Language, isHeld);
         var refusal = CheckSettings(settings) ?? SourceDraftFields.All.Check(draft);
-        return refusal is not null ? refusal : new SourceRegistered(draft.Centre, NormaliseSettings(settings), now);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        SourceRegistered registered = new(draft.Centre, NormaliseSettings(settings), now);
+        PollRecord firstPoll = new() { Next = PollSchedule.FirstPollTime(id.Value, now) };
+        return Decision.Of<SourceEvent>(registered).Writing(PollRecords.SaveStatement(id, firstPoll));
+    }
+
+    /// <summary>After a <see cref="Change"/> of what is read, or a restart, the next poll follows soon.</summary>
+    public Decision<SourceEvent> Edit(
+        SourceId id,
+        Caller by,
+        SourceChange change,
+        ImmutableArray<OrganisationId> closedCentres,
+        PollRecord lastPoll,
+        DateTimeOffset now
+    )
+    {
+        var decision = Change(by, change, closedCentres);
+        return change is { Address: null, IsStopped: null, TakesWholePosts: null }
+            ? decision
+            : decision.Writing(PollRecords.SaveStatement(id, ReschedulePoll(id, change, lastPoll, now)));
     }
 
     /// <param name="closedCentres">
@@ -108,7 +132,8 @@ internal sealed record Source
         return decision.RefuseIfCentreClosed(closedCentres, it => it is SourceResumed ? closedCentres : []);
     }
 
-    public Decision<SourceEvent> Remove(Caller by) => CheckEditor(by) is { } refusal ? refusal : new SourceRemoved();
+    public Decision<SourceEvent> Remove(SourceId id, Caller by) =>
+        CheckEditor(by) ?? Decision.Of<SourceEvent>(new SourceRemoved()).Writing(PollRecords.DeleteStatement(id));
 
     /// <summary>Those of some posts that the review lists, also if a colleague has kept them meanwhile.</summary>
     public ImmutableArray<UpdateId> ListedAmong(ImmutableArray<UpdateId> updates) =>
@@ -212,6 +237,28 @@ internal sealed record Source
             ReviewNumber = Review is { Undecided.IsEmpty: false } ? Review.Number : null,
         };
 
+    public SourceHealth ToHealth(PollRecord record) =>
+        new(
+            State: State,
+            LastAttempt: record.Attempted,
+            LastSuccess: record.Succeeded,
+            LastError: record.Error,
+            Failures: record.Failures,
+            NextPoll: IsPolled ? record.Next : null,
+            Format: record.Format,
+            ItemsSeen: record.ItemsSeen,
+            ItemsNew: record.ItemsNew,
+            LastItem: record.Times.IsEmpty ? null : record.Times[0],
+            UsualInterval: PublishingInterval.MedianIntervalBetween(record.Times),
+            Flaws: record.Flaws,
+            Dropped: record.Dropped
+        )
+        {
+            FollowsOlderPosts = IsPolled && State != SourceState.Failing && record.WordPress is { IsOpen: true },
+            OffersWholePosts = record.WordPress is { IsOpen: true } site && site.Posts.Values.Any(it => it.IsSummary),
+            MissingPosts = Reason == SourceView.CommentsCode ? null : Review?.Listed,
+        };
+
     /// <summary>Why an address cannot be a source's; null if it can.</summary>
     public static Refusal? CheckAddress(string written)
     {
@@ -226,6 +273,23 @@ internal sealed record Source
 
     private Refusal? CheckEditor(Caller by) =>
         CheckVisible(by) ?? (by.MayEditFor(Centre) ? null : CommonRefusals.NotAnEditor);
+
+    private PollRecord ReschedulePoll(SourceId id, SourceChange change, PollRecord lastPoll, DateTimeOffset now)
+    {
+        var record = lastPoll.WithListingDue();
+        if (change.TakesWholePosts is { } takesWholePosts && takesWholePosts != Settings?.TakesWholePosts)
+        {
+            record = record with { WordPress = record.WordPress?.WithSummariesOutdated() };
+        }
+
+        if (change is { Address: null, IsStopped: null })
+        {
+            return record with { Next = IsPolled ? now : null };
+        }
+
+        DateTimeOffset? next = change.IsStopped == true ? null : PollSchedule.FirstPollTime(id.Value, now);
+        return record with { Next = next, Failures = 0, Push = null };
+    }
 
     private static SourceSettings NormaliseSettings(SourceSettings settings) =>
         settings with

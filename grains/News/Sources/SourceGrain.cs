@@ -51,32 +51,40 @@ internal sealed partial class SourceGrain(
         }
 
         var isCentre = (await GrainFactory.CentreQueries.ListUnknownIds([draft.Centre], cancellation)).IsEmpty;
-        var now = clock.Now();
-        return await RecordWithPollState(
+        return await Execute(
             command,
-            it => it.Register(command.By, draft, isCentre, now),
-            PollRecords.SaveStatement(Id, new() { Next = PollSchedule.FirstPollTime(Id.Value, now) }),
+            it => it.Register(Id, command.By, draft, isCentre, clock.Now()),
+            ToView,
             cancellation
         );
     }
 
-    public Task<Outcome<SourceView>> Get(Caller by, CancellationToken cancellation) =>
-        Task.FromResult<Outcome<SourceView>>(
-            CheckVisible(by) is { } refusal ? refusal : Committed.ToView(Id, Journal.LastCommit.Version)
-        );
+    public async Task<Outcome<SourceView>> Get(Caller by, CancellationToken cancellation)
+    {
+        var current = await Read(cancellation);
+        return current.State.CheckVisible(by) is { } refusal ? refusal : ToView(current);
+    }
 
-    public async Task<Outcome<SourceHealth>> GetHealth(Caller by, CancellationToken cancellation) =>
-        CheckVisible(by) is { } refusal ? refusal : Health(Committed, await records.Read(Id, cancellation));
+    public async Task<Outcome<SourceHealth>> GetHealth(Caller by, CancellationToken cancellation)
+    {
+        var (source, _) = await Read(cancellation);
+        return source.CheckVisible(by) is { } refusal ? refusal : source.ToHealth(await records.Read(Id, cancellation));
+    }
 
     public async Task<Outcome<SourceView>> Edit(Command command, SourceChange change, CancellationToken cancellation)
     {
-        var poll = await ResetPollingStatement(change, cancellation);
+        var lastPoll = await records.Read(Id, cancellation);
         var closed = await GrainFactory.ClosedAmong([Committed.Centre], command.By, cancellation);
-        return await RecordWithPollState(command, it => it.Change(command.By, change, closed), poll, cancellation);
+        return await Execute(
+            command,
+            source => source.Edit(Id, command.By, change, closed, lastPoll, clock.Now()),
+            ToView,
+            cancellation
+        );
     }
 
     public Task<Outcome<SourceView>> Remove(Command command, CancellationToken cancellation) =>
-        RecordWithPollState(command, it => it.Remove(command.By), PollRecords.DeleteStatement(Id), cancellation);
+        Execute(command, source => source.Remove(Id, command.By), ToView, cancellation);
 
     public async Task<Outcome<SourceView>> ReviewPosts(
         Command command,
@@ -85,20 +93,10 @@ internal sealed partial class SourceGrain(
     )
     {
         var live = await following.ListLive(answer.Updates, cancellation);
-        var outcome = await RecordWithPollState(
-            command,
-            it => it.ReviewPosts(command.By, answer, live),
-            poll: null,
-            cancellation
-        );
-        var toWithdraw = outcome.Succeeded && answer.Withdraws ? Committed.ListedAmong(live) : [];
-        if (Committed.Reason == SourceView.CommentsCode)
+        var outcome = await Execute(command, it => it.ReviewPosts(command.By, answer, live), ToView, cancellation);
+        if (outcome.Succeeded && answer.Withdraws)
         {
-            await following.WithdrawComments(command.By, toWithdraw, cancellation);
-        }
-        else
-        {
-            await following.WithdrawMissing(command.By, toWithdraw, cancellation);
+            await following.WithdrawReviewed(command.By, Committed, live, cancellation);
         }
 
         return outcome;
@@ -106,9 +104,9 @@ internal sealed partial class SourceGrain(
 
     public async Task<Outcome<SourceHealth>> Poll(Caller by, CancellationToken cancellation)
     {
-        if (Committed.CheckCanPoll(by) is { } refusal)
+        var (source, _) = await Read(cancellation);
+        if (source.CheckCanPoll(by) is { } refusal)
         {
-            DeactivateSoonIfUnknown();
             return refusal;
         }
 
@@ -135,7 +133,7 @@ internal sealed partial class SourceGrain(
 
     public async Task<bool> AnswerHubVerification(HubQuestion question, CancellationToken cancellation)
     {
-        DeactivateSoonIfUnknown();
+        await Read(cancellation);
         return await _recording.RunAfterEarlierWork(async () =>
         {
             // The source may be changed in the meantime; then this is tried again.
@@ -163,23 +161,13 @@ internal sealed partial class SourceGrain(
         });
     }
 
-    public async Task<bool> IsCallbackTokenValid(string token, CancellationToken cancellation)
-    {
-        DeactivateSoonIfUnknown();
-        return Committed.IsPolled
-            && (await records.Read(Id, cancellation)).Push is { } subscription
-            && pushes.IsValidToken(Id, subscription, token);
-    }
+    public async Task<bool> IsCallbackTokenValid(string token, CancellationToken cancellation) =>
+        await FindSubscription(token, cancellation) is not null;
 
     public async Task<Heard> AcceptHubDelivery(HubDelivery delivery, CancellationToken cancellation)
     {
-        DeactivateSoonIfUnknown();
         await Journal.ReadNewEvents(cancellation);
-        if (
-            !Committed.IsPolled
-            || (await records.Read(Id, cancellation)).Push is not { } subscription
-            || !pushes.IsValidToken(Id, subscription, delivery.Token)
-        )
+        if (await FindSubscription(delivery.Token, cancellation) is not { } subscription)
         {
             return Heard.Unasked;
         }
@@ -204,29 +192,14 @@ internal sealed partial class SourceGrain(
             .Completion.WaitAsync(cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
 
-    /// <summary>
-    /// After a change of what is read, or a restart, the next poll follows soon. Null if polling is not affected.
-    /// </summary>
-    private async Task<Statement?> ResetPollingStatement(SourceChange change, CancellationToken cancellation)
+    private SourceView ToView(Versioned<Source> current) => current.State.ToView(Id, current.Version);
+
+    /// <summary>The subscription with this callback token; null if there is none, or the source is not polled.</summary>
+    private async Task<HubSubscriptionRecord?> FindSubscription(string token, CancellationToken cancellation)
     {
-        if (change is { Address: null, IsStopped: null, TakesWholePosts: null })
-        {
-            return null;
-        }
-
-        var record = (await records.Read(Id, cancellation)).WithListingDue();
-        if (change.TakesWholePosts is { } takesWholePosts && takesWholePosts != Committed.Settings?.TakesWholePosts)
-        {
-            record = record with { WordPress = record.WordPress?.WithSummariesOutdated() };
-        }
-
-        if (change is { Address: null, IsStopped: null })
-        {
-            return PollRecords.SaveStatement(Id, record with { Next = Committed.IsPolled ? clock.Now() : null });
-        }
-
-        DateTimeOffset? next = change.IsStopped == true ? null : PollSchedule.FirstPollTime(Id.Value, clock.Now());
-        return PollRecords.SaveStatement(Id, record with { Next = next, Failures = 0, Push = null });
+        var (source, _) = await Read(cancellation);
+        var subscription = source.IsPolled ? (await records.Read(Id, cancellation)).Push : null;
+        return subscription is not null && pushes.IsValidToken(Id, subscription, token) ? subscription : null;
     }
 
     /// <summary>
@@ -284,12 +257,12 @@ internal sealed partial class SourceGrain(
         if (_polling.IsCompleted || (isRequested && !_isPollRequested))
         {
             _isPollRequested = isRequested;
-            _polling = _readings.RunAfterEarlierWork(() => ReadAndImport(Read, isPushed: false));
+            _polling = _readings.RunAfterEarlierWork(() => ReadAndImport(Fetch, isPushed: false));
         }
 
         return _polling;
 
-        Task<SourcePollResult> Read(PollRecord before, string centre, DateTimeOffset now)
+        Task<SourcePollResult> Fetch(PollRecord before, string centre, DateTimeOffset now)
         {
             var record = isRequested ? before.WithListingDue() : before;
             return reader.Poll(Id, Committed.Settings!, centre, record, now, CancellationToken.None);
@@ -316,26 +289,9 @@ internal sealed partial class SourceGrain(
             return false; // a faulty delivery of a hub says nothing about the source
         }
 
-        var intake = GrainFactory.NewsImport(state.Centre);
         PolledSource source = new(Id, state.Centre, centreName, state.Settings!, state.Review ?? PostReview.None);
         result = await following.Complete(source, result, clock.Now());
-        var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(result.NewOrChangedItems.Length);
-        foreach (var item in result.NewOrChangedItems)
-        {
-            var takenAs = await intake.ImportItem(
-                item with
-                {
-                    SourceMoved = result.NextPollRecord.Moved,
-                },
-                CancellationToken.None
-            );
-            outcomes.Add((item, takenAs));
-        }
-
-        // Not as the server, whose withdrawals a restore does not repeat.
-        Caller editor = new(Person: null, state.Centre, Role.Editor, Scopes: [], Key: null);
-        await following.WithdrawMissing(editor, result.PostsToWithdraw, CancellationToken.None);
-        await intake.MergeDuplicates(CancellationToken.None);
+        var outcomes = await following.ImportAndWithdraw(state.Centre, result);
         var taken = outcomes.Count(it => it.As == TakenAs.New);
         var revised = outcomes.Count(it => it.As == TakenAs.Revision);
         var after = result.NextPollRecord;
@@ -346,9 +302,9 @@ internal sealed partial class SourceGrain(
 
         after = await following.WithoutErasedLinks(Committed.Centre, after);
         FailurePoint.TriggerIfSelected("before-poll-recorded");
-        if (await RecordWithPollState(after, result, isPushed, taken + revised, version))
+        if (await SavePollAndSubscribe(after, result, isPushed, taken + revised, version))
         {
-            await RecordHealthAndMoveEvents(result.Attempt);
+            await ApplyPollResult(result.Attempt);
             Polled(Id, result.Attempt.FailureCode ?? "ok", result.NewOrChangedItems.Length, taken);
         }
 
@@ -359,7 +315,7 @@ internal sealed partial class SourceGrain(
     /// Writes the poll record, and subscribes at the hub if that is due. The record comes first, because the hub may
     /// respond immediately.
     /// </summary>
-    private async Task<bool> RecordWithPollState(
+    private async Task<bool> SavePollAndSubscribe(
         PollRecord after,
         SourcePollResult result,
         bool isPushed,
@@ -403,66 +359,27 @@ internal sealed partial class SourceGrain(
     /// Records what follows from the poll. If another source of the centre already has the new URL, this one keeps its
     /// old one.
     /// </summary>
-    private async Task RecordHealthAndMoveEvents(PollOutcome attempt)
+    private async Task ApplyPollResult(PollOutcome attempt)
     {
         Command command = new(Caller.System, $"source:{Id}:judged@{Journal.LastCommit.Version}", "");
-        var outcome = await Record(
+        var outcome = await Execute(
             command,
-            it => it.RecordPollResult(attempt),
-            AppendExtras.SkipIfNoEvents,
-            CancellationToken.None
+            source => source.RecordPollResult(attempt),
+            CancellationToken.None,
+            CommandOptions.SkipsEmptyCommand
         );
         if (!outcome.Succeeded && attempt.MovedTo is not null)
         {
-            var retry = command with { Id = $"{command.Id}:here" };
-            await Record(
-                retry,
-                it => it.RecordPollResult(attempt with { MovedTo = null }),
-                AppendExtras.SkipIfNoEvents,
-                CancellationToken.None
+            await Execute(
+                command with
+                {
+                    Id = $"{command.Id}:here",
+                },
+                source => source.RecordPollResult(attempt with { MovedTo = null }),
+                CancellationToken.None,
+                CommandOptions.SkipsEmptyCommand
             );
         }
-    }
-
-    private static SourceHealth Health(Source state, PollRecord record) =>
-        new(
-            State: state.State,
-            LastAttempt: record.Attempted,
-            LastSuccess: record.Succeeded,
-            LastError: record.Error,
-            Failures: record.Failures,
-            NextPoll: state.IsPolled ? record.Next : null,
-            Format: record.Format,
-            ItemsSeen: record.ItemsSeen,
-            ItemsNew: record.ItemsNew,
-            LastItem: record.Times.IsEmpty ? null : record.Times[0],
-            UsualInterval: PublishingInterval.MedianIntervalBetween(record.Times),
-            Flaws: record.Flaws,
-            Dropped: record.Dropped
-        )
-        {
-            FollowsOlderPosts =
-                state is { IsPolled: true, State: not SourceState.Failing } && record.WordPress is { IsOpen: true },
-            OffersWholePosts = record.WordPress is { IsOpen: true } site && site.Posts.Values.Any(it => it.IsSummary),
-            MissingPosts = state.Reason == SourceView.CommentsCode ? null : state.Review?.Listed,
-        };
-
-    private async Task<Outcome<SourceView>> RecordWithPollState(
-        Command command,
-        Func<Source, Decision<SourceEvent>> decide,
-        Statement? poll,
-        CancellationToken cancellation
-    )
-    {
-        var extras = AppendExtras.None with { ExtraStatements = poll is null ? [] : [poll] };
-        var outcome = await Record(command, decide, extras, cancellation);
-        return outcome.Select(it => it.State.ToView(Id, it.Version));
-    }
-
-    private Refusal? CheckVisible(Caller by)
-    {
-        DeactivateSoonIfUnknown();
-        return Committed.CheckVisible(by);
     }
 
     [LoggerMessage(

@@ -5,10 +5,14 @@ internal static class OutboxCall
 {
     /// <summary>The message belongs to no event of that grain, so the time takes the place of a version.</summary>
     public static Statement EnqueueStatement(IAddressable grain, DateTimeOffset now) =>
+        EnqueueStatement(grain.GetGrainId().ToString(), now);
+
+    /// <summary>The same for the grain of a stream.</summary>
+    public static Statement EnqueueStatement(string stream, DateTimeOffset now) =>
         Statement.Of(
             $"""
             INSERT INTO untold (stream, version, message, at)
-            VALUES ({grain.GetGrainId().ToString()}, {now.UtcTicks}, {"{}"}, {now}) ON CONFLICT DO NOTHING
+            VALUES ({stream}, {now.UtcTicks}, {"{}"}, {now}) ON CONFLICT DO NOTHING
             """
         );
 }

@@ -4,7 +4,6 @@ using AngleSharp.Html.Dom;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Deadlines;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;

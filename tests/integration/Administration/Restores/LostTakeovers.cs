@@ -1,4 +1,3 @@
-using NetworkBackend.Formats.FeedParsing.Recognising;
 using NetworkBackend.Imports;
 using NetworkBackend.Sources.Recognising;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Formats.FeedParsing.Recognising;
 using NetworkBackend.Imports;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Sources;

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Centres;
-using NetworkBackend.CrisisHelp;
 using NetworkBackend.OpeningHours;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Weekly;

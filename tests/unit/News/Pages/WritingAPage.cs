@@ -9,6 +9,7 @@ public class WritingAPage
 {
     private static readonly DateTimeOffset now = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly ImmutableArray<TextHash> texts = [new("nb", "a1"), new("nn", "b2")];
+    private static readonly PageId pageId = new("styret");
     private static readonly PageContext editor = new(Caller.System, MayEditAllPages: true);
     private static readonly PageContext stranger = new(Caller.Public, MayEditAllPages: false);
     private static readonly EditablePage written = EditablePage.None.With(new PageWritten(texts, now));
@@ -16,28 +17,31 @@ public class WritingAPage
     [Fact]
     public void the_event_holds_the_hashes_of_the_texts()
     {
-        var decision = EditablePage.None.Write(editor, Page(texts), now);
+        var decision = EditablePage.None.Write(editor, pageId, Page(texts), now);
         Assert.Equal(texts, Assert.IsType<PageWritten>(Assert.Single(decision.Events)).Texts);
     }
 
     [Fact]
     public void the_same_texts_record_no_event() =>
-        Assert.Empty(written.Write(editor, Page(texts), now.AddDays(1)).Events);
+        Assert.Empty(written.Write(editor, pageId, Page(texts), now.AddDays(1)).Events);
 
     [Fact]
     public void a_caller_without_editing_rights_cannot_write_the_page() =>
-        Assert.Equal(PageRefusals.NotAnEditor, written.Write(stranger, Page(texts), now).Refusal);
+        Assert.Equal(PageRefusals.NotAnEditor, written.Write(stranger, pageId, Page(texts), now).Refusal);
 
     [Fact]
     public void an_imported_page_keeps_its_centre_until_removal()
     {
         OrganisationId centre = new("kbt");
         var brought = written.With(
-            Assert.Single(written.Write(editor, Page(texts) with { NewOwnerCentre = centre }, now).Events)
+            Assert.Single(written.Write(editor, pageId, Page(texts) with { NewOwnerCentre = centre }, now).Events)
         );
         Assert.True(brought.IsCentreEditor(TestCaller.Editor(centre)));
         Assert.False(brought.IsCentreEditor(TestCaller.Leader(new("sagatun"))));
-        Assert.Equal(centre, brought.With(Assert.Single(brought.Write(editor, Page([texts[0]]), now).Events)).Centre);
+        Assert.Equal(
+            centre,
+            brought.With(Assert.Single(brought.Write(editor, pageId, Page([texts[0]]), now).Events)).Centre
+        );
         Assert.Null(brought.With(new PageRemoved()).Centre);
     }
 
@@ -46,14 +50,21 @@ public class WritingAPage
     {
         ImmutableArray<FileId> report = [new("fil-aaaaaaaaaaaa")];
         var withFile = written.With(
-            Assert.Single(written.Write(editor, Page(texts) with { ReplacementFiles = report }, now).Events)
+            Assert.Single(written.Write(editor, pageId, Page(texts) with { ReplacementFiles = report }, now).Events)
         );
         Assert.Equal(report, withFile.Files);
-        Assert.Empty(withFile.Write(editor, Page(texts) with { ReplacementFiles = report }, now).Events);
-        Assert.Equal(report, withFile.With(Assert.Single(withFile.Write(editor, Page([texts[0]]), now).Events)).Files);
+        Assert.Empty(withFile.Write(editor, pageId, Page(texts) with { ReplacementFiles = report }, now).Events);
+        Assert.Equal(
+            report,
+            withFile.With(Assert.Single(withFile.Write(editor, pageId, Page([texts[0]]), now).Events)).Files
+        );
         Assert.Empty(
             withFile
-                .With(Assert.Single(withFile.Write(editor, Page(texts) with { ReplacementFiles = [] }, now).Events))
+                .With(
+                    Assert.Single(
+                        withFile.Write(editor, pageId, Page(texts) with { ReplacementFiles = [] }, now).Events
+                    )
+                )
                 .Files
         );
         Assert.Empty(withFile.With(new PageRemoved()).Files);
@@ -61,20 +72,20 @@ public class WritingAPage
 
     [Fact]
     public void a_page_without_texts_is_refused() =>
-        Assert.Equal(PageRefusals.NoText, written.Write(editor, Page([]), now).Refusal);
+        Assert.Equal(PageRefusals.NoText, written.Write(editor, pageId, Page([]), now).Refusal);
 
     [Fact]
     public void a_duplicate_language_is_refused() =>
         Assert.Equal(
             PageRefusals.LanguageTwice,
-            written.Write(editor, Page([new("nb", "a1"), new("nb", "b2")]), now).Refusal
+            written.Write(editor, pageId, Page([new("nb", "a1"), new("nb", "b2")]), now).Refusal
         );
 
     [Fact]
     public void a_second_removal_is_refused()
     {
-        var removed = written.With(Assert.Single(written.Remove(editor).Events));
-        Assert.Equal(PageRefusals.NotFound, removed.Remove(editor).Refusal);
+        var removed = written.With(Assert.Single(written.Remove(editor, pageId).Events));
+        Assert.Equal(PageRefusals.NotFound, removed.Remove(editor, pageId).Refusal);
     }
 
     [Theory]

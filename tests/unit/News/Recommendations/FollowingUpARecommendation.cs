@@ -135,7 +135,7 @@ public class FollowingUpARecommendation
         ImmutableArray<WrittenRecommendation> items,
         Caller? by = null,
         ReportFacts? of = null
-    ) => recommendations.Write(by ?? Editor(Sagatun), of ?? report, items, recommendations.TextsToStore(items), Noon);
+    ) => recommendations.Write(by ?? Editor(Sagatun), of ?? report, items, Noon);
 
     private static Decision<RecommendationEvent> Answer(
         ReportRecommendations recommendations,
@@ -144,35 +144,14 @@ public class FollowingUpARecommendation
         Caller? by = null,
         ReportFacts? of = null,
         bool erases = false
-    ) =>
-        recommendations.Answer(
-            by ?? Editor(Bikuben),
-            of ?? report,
-            number,
-            answer,
-            recommendations.TextToStore(number, RecommendationStep.Answered, answer.Text)?.Hash,
-            erases,
-            Noon,
-            today
-        );
+    ) => recommendations.Answer(by ?? Editor(Bikuben), of ?? report, number, answer, erases, Noon, today);
 
     private static Decision<RecommendationEvent> See(
         ReportRecommendations recommendations,
         string text,
         DateOnly? again,
         Caller? by = null
-    ) =>
-        recommendations.See(
-            by ?? Editor(Sagatun),
-            report,
-            1,
-            text,
-            recommendations.TextToStore(1, RecommendationStep.Seen, text)?.Hash,
-            again,
-            false,
-            Noon,
-            today
-        );
+    ) => recommendations.See(by ?? Editor(Sagatun), report, 1, text, again, false, Noon, today);
 
     private static ImmutableArray<string> Erased(Decision<RecommendationEvent> decision) =>
         Assert.IsType<RecommendationsRedacted>(decision.Events[^1]).Hashes;

@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Sources;
 /// </summary>
 public class DecidingAboutASource
 {
+    private static readonly SourceId sourceId = new("src-aaaaaaaaaaaa");
     private static readonly OrganisationId kbt = new("kbt");
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly SourceDraft draft = new(kbt, "https://example.org/feed", "Siden vår", "nb", false);
@@ -26,14 +27,14 @@ public class DecidingAboutASource
     );
     private static readonly Source unread = After(
         Source.None,
-        Source.None.Register(As(Role.Editor, "kbt"), draft, true, noon)
+        Source.None.Register(sourceId, As(Role.Editor, "kbt"), draft, true, noon)
     );
     private static readonly Source healthy = After(unread, unread.RecordPollResult(well));
     private static readonly Source stopped = After(
         healthy,
         healthy.Change(As(Role.Editor, "kbt"), nothing with { IsStopped = true }, closedCentres: [])
     );
-    private static readonly Source removed = After(healthy, healthy.Remove(As(Role.Editor, "kbt")));
+    private static readonly Source removed = After(healthy, healthy.Remove(sourceId, As(Role.Editor, "kbt")));
 
     [Theory]
     [InlineData("kbt", Role.Editor, null)]
@@ -41,7 +42,7 @@ public class DecidingAboutASource
     [InlineData("kbt", Role.Reader, "role.editor_required")]
     [InlineData("varres", Role.Leader, "source.not_yours")]
     public void only_a_centres_editors_can_register_its_sources(string organisation, Role role, string? code) =>
-        Assert.Equal(code, Source.None.Register(As(role, organisation), draft, true, noon).Refusal?.Code);
+        Assert.Equal(code, Source.None.Register(sourceId, As(role, organisation), draft, true, noon).Refusal?.Code);
 
     [Theory]
     [InlineData("ftp://example.org/feed", "source.not_http")]
@@ -53,7 +54,9 @@ public class DecidingAboutASource
     {
         Assert.Equal(
             code,
-            Source.None.Register(As(Role.Editor, "kbt"), draft with { Address = address }, true, noon).Refusal?.Code
+            Source
+                .None.Register(sourceId, As(Role.Editor, "kbt"), draft with { Address = address }, true, noon)
+                .Refusal?.Code
         );
         Assert.Equal(
             code,
@@ -68,6 +71,7 @@ public class DecidingAboutASource
             After(
                 Source.None,
                 Source.None.Register(
+                    sourceId,
                     As(Role.Editor, "kbt"),
                     draft with
                     {
@@ -84,23 +88,31 @@ public class DecidingAboutASource
     {
         Assert.Equal(
             "source.not_a_centre",
-            Source.None.Register(As(Role.Editor, "kbt"), draft, false, noon).Refusal?.Code
+            Source.None.Register(sourceId, As(Role.Editor, "kbt"), draft, false, noon).Refusal?.Code
         );
         Assert.Equal(
             "source.no_label",
-            Source.None.Register(As(Role.Editor, "kbt"), draft with { Label = " " }, true, noon).Refusal?.Code
+            Source.None.Register(sourceId, As(Role.Editor, "kbt"), draft with { Label = " " }, true, noon).Refusal?.Code
         );
         Assert.Equal(
             "source.unknown_language",
-            Source.None.Register(As(Role.Editor, "kbt"), draft with { Language = "de" }, true, noon).Refusal?.Code
+            Source
+                .None.Register(sourceId, As(Role.Editor, "kbt"), draft with { Language = "de" }, true, noon)
+                .Refusal?.Code
         );
     }
 
     [Fact]
     public void the_id_of_an_existing_or_removed_source_cannot_be_reused()
     {
-        Assert.Equal("source.exists", healthy.Register(As(Role.Editor, "kbt"), draft, true, noon).Refusal?.Code);
-        Assert.Equal("source.not_found", removed.Register(As(Role.Editor, "kbt"), draft, true, noon).Refusal?.Code);
+        Assert.Equal(
+            "source.exists",
+            healthy.Register(sourceId, As(Role.Editor, "kbt"), draft, true, noon).Refusal?.Code
+        );
+        Assert.Equal(
+            "source.not_found",
+            removed.Register(sourceId, As(Role.Editor, "kbt"), draft, true, noon).Refusal?.Code
+        );
     }
 
     [Theory]
@@ -116,7 +128,7 @@ public class DecidingAboutASource
         Assert.All(
             [
                 healthy.Change(by, nothing, closedCentres: []).Refusal,
-                healthy.Remove(by).Refusal,
+                healthy.Remove(sourceId, by).Refusal,
                 healthy.CheckCanPoll(by),
             ],
             it => Assert.Equal(code, it?.Code)

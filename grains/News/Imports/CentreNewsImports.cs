@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 
@@ -66,6 +67,13 @@ internal sealed record CentreNewsImports
         SourceId source,
         ImmutableArray<string> keys
     ) => keys.IsEmpty ? Decision.AlreadySo : new ItemRecognised(update, source, keys);
+
+    /// <summary>The alias is logged as well, so that a mirror cannot republish a removed post after a restore.</summary>
+    public static Decision<NewsImportEvent> RecordAlias(UpdateId update, UpdateId alias, DateTimeOffset now)
+    {
+        var logged = RemovalRows.LogRemovalStatement($"update/u:{update}", LostItems.AliasLogEntry(alias.Value), now);
+        return Decision.Of<NewsImportEvent>(new AliasRecorded(update, alias)).Writing(logged);
+    }
 
     public Decision<NewsImportEvent> ProposeMerge(MergePair pair, SourceId source) =>
         Proposed.Contains(pair) || Dismissed.Contains(pair) ? Decision.AlreadySo : new MergeProposed(pair, source);
