@@ -1,6 +1,7 @@
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
+using NetworkBackend.StaffTasks;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;

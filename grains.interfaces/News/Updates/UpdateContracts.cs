@@ -3,6 +3,7 @@ using NetworkBackend.Feeds;
 using NetworkBackend.Ids;
 using NetworkBackend.Minutes;
 using NetworkBackend.Networks;
+using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Updates;
 

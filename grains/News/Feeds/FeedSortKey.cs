@@ -16,7 +16,7 @@ internal static class FeedSortKey
     private const int Between = 32;
 
     /// <summary>
-    /// The earliest publication date of an import; see <see cref="Formats.FeedParsing.Dates.FeedDates"/>.
+    /// The earliest publication date of an import; see <see cref="Formats.FeedParsing.Reading.Dates.FeedDates"/>.
     /// </summary>
     private static readonly DateTimeOffset first = new(1990, 1, 1, 0, 0, 0, TimeSpan.Zero);
 

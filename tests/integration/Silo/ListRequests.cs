@@ -4,7 +4,6 @@ using NetworkBackend.Audit;
 using NetworkBackend.Centres;
 using NetworkBackend.Changes;
 using NetworkBackend.Consultations;
-using NetworkBackend.CrisisHelp;
 using NetworkBackend.Evaluations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;

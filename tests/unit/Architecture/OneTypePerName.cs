@@ -1,4 +1,5 @@
 using NetworkBackend.Api.Start.Options;
+using NetworkBackend.Formats.Diff;
 using NetworkBackend.Html;
 using NetworkBackend.Silo.Hosting;
 

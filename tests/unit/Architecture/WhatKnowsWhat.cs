@@ -1,5 +1,6 @@
 using System.Reflection;
 using NetworkBackend.Api.Start.Options;
+using NetworkBackend.Formats.Diff;
 using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Tests.Architecture;

@@ -1,4 +1,3 @@
-using NetworkBackend.Api.Updates;
 using NetworkBackend.Consultations;
 using NetworkBackend.StaffTasks;
 using static NetworkBackend.Tests.Consultations.Example;

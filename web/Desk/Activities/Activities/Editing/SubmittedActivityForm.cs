@@ -4,7 +4,6 @@ using NetworkBackend.Pictures;
 using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Activities.Locations;
 using NetworkBackend.Web.Desk.Activities.Schedules;
-using NetworkBackend.Web.Desk.CrisisHelp;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpeningHours;
