@@ -26,32 +26,38 @@ internal sealed class PageWarmUp(Web.Site site, DeskPages desk, IGrainFactory gr
 
     private static readonly DeskLanguage language = new(LanguageInUrl: null, SiteWords.Bokmal.Language);
 
-    public async Task RenderSitePages(CancellationToken cancellation)
+    private static readonly SiteLinks links = new(LanguagePrefix: "");
+
+    /// <summary>The most used first. None depends on another.</summary>
+    public ImmutableArray<Func<CancellationToken, Task>> Steps =>
+        [
+            cancellation => RenderSitePage(links.FrontPagePath, new PageQuery(), cancellation),
+            cancellation => RenderSitePage(links.Search, new PageQuery { Words = SearchWords }, cancellation),
+            cancellation => RenderSitePage(links.Centres, new PageQuery(), cancellation),
+            cancellation => RenderSitePage(links.Offerings, new PageQuery(), cancellation),
+            cancellation => RenderSitePage(links.News, new PageQuery(), cancellation),
+            RenderPageOfFirstCentre,
+            cancellation => RenderDeskPage(DeskLinks.SignIn, organisation: null, id: "", cancellation),
+            RenderDeskOfFirstCentre,
+            RenderDeskOfLatestActivity,
+            RenderDeskOfLatestResponses,
+        ];
+
+    private async Task RenderPageOfFirstCentre(CancellationToken cancellation)
     {
-        SiteLinks links = new(LanguagePrefix: "");
-        PageQuery noQuery = new();
-        await RenderSitePage(links.FrontPagePath, noQuery, cancellation);
-        await RenderSitePage(links.Search, new PageQuery { Words = SearchWords }, cancellation);
-        await RenderSitePage(links.Centres, noQuery, cancellation);
-        await RenderSitePage(links.Offerings, noQuery, cancellation);
-        await RenderSitePage(links.News, noQuery, cancellation);
         foreach (var centre in await grains.CentreQueries.ListForDisplay(null, limit: 1, cancellation))
         {
-            await RenderSitePage(links.PathOf(centre.Id), noQuery, cancellation);
+            await RenderSitePage(links.PathOf(centre.Id), new PageQuery(), cancellation);
         }
     }
 
-    public async Task RenderDeskPages(CancellationToken cancellation)
+    private async Task RenderDeskOfFirstCentre(CancellationToken cancellation)
     {
-        await RenderDeskPage(DeskLinks.SignIn, organisation: null, id: "", cancellation);
         foreach (var centre in await grains.CentreQueries.ListForDisplay(null, limit: 1, cancellation))
         {
             await RenderDeskPage(DeskLinks.Routes.HomePath, centre.Id, id: "", cancellation);
             await RenderDeskPage(DeskLinks.Routes.Updates, centre.Id, id: "", cancellation);
         }
-
-        await RenderDeskOfLatestActivity(cancellation);
-        await RenderDeskOfLatestResponses(cancellation);
     }
 
     /// <summary>Its organiser's first page has tasks more often than that of just any centre.</summary>

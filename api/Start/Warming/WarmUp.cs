@@ -41,12 +41,9 @@ internal sealed partial class WarmUp(
             await RunAfterStart(stopping.Token).WaitAsync(stopping.Token);
             Finished();
         }
-        catch (Exception failure)
+        catch (Exception) when (stopping.IsCancellationRequested)
         {
-            if (!stopping.IsCancellationRequested)
-            {
-                Failed(failure.GetType().Name);
-            }
+            // The server is stopping, and needs no more pages.
         }
     }
 
@@ -56,14 +53,22 @@ internal sealed partial class WarmUp(
         await using var whenStarted = lifetime.ApplicationStarted.Register(started.SetResult);
         await started.Task.WaitAsync(cancellation);
 
-        await routing.BuildRoutes();
-        await pages.RenderSitePages(cancellation);
-        await pages.RenderDeskPages(cancellation);
+        foreach (var step in pages.Steps.Prepend(_ => routing.BuildRoutes()))
+        {
+            try
+            {
+                await step(cancellation);
+            }
+            catch (Exception failure) when (!cancellation.IsCancellationRequested)
+            {
+                Failed(failure.GetType().Name);
+            }
+        }
     }
 
     [LoggerMessage(LogLevel.Information, "The warm-up has finished")]
     private partial void Finished();
 
-    [LoggerMessage(LogLevel.Warning, "The warm-up failed ({Cause}); the first visitor of a page may wait a little")]
+    [LoggerMessage(LogLevel.Warning, "A step of the warm-up failed ({Cause}); a first visitor may wait a little")]
     private partial void Failed(string cause);
 }

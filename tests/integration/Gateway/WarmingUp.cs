@@ -31,8 +31,10 @@ public class WarmingUp
             var before = await ReadTablesAtRest(database);
             gateway.CalledInterfaces.Clear();
 
-            await pages.RenderSitePages(default);
-            await pages.RenderDeskPages(default);
+            foreach (var step in pages.Steps)
+            {
+                await step(default);
+            }
 
             var after = await ReadTablesAtRest(database);
             Assert.Empty(after.Except(before).Select(it => it.Key));
@@ -54,7 +56,7 @@ public class WarmingUp
         var warmUp = gateway.WarmUpTask;
         try
         {
-            await Tests.Waiting.Until(() => gateway.HasInterrupted);
+            await Tests.Waiting.Until(() => gateway.Interruptions > 0);
 
             await gateway.Public.Get("/health/ready").IsStatus(200);
             Assert.False(warmUp.IsCompleted);
@@ -68,7 +70,7 @@ public class WarmingUp
     }
 
     [Fact]
-    public async Task a_failed_warm_up_leaves_the_server_running()
+    public async Task a_failed_page_stops_neither_the_warm_up_nor_the_server()
     {
         InterruptedGateway gateway = new(Task.FromException(new InvalidOperationException("A page has a bug.")));
         await gateway.InitializeAsync();
@@ -76,7 +78,8 @@ public class WarmingUp
         {
             await gateway.WarmUpTask;
 
-            Assert.True(gateway.HasInterrupted);
+            // The second is the desk of a centre, which follows its public page.
+            Assert.Equal(2, gateway.Interruptions);
             await gateway.Public.Get("/health/ready").IsStatus(200);
         }
         finally
@@ -91,9 +94,9 @@ public class WarmingUp
         await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
         await using var server = await Server.StartOn(database, Server.WithWarmUp, "--log-level", "information");
 
-        await Tests.Waiting.Until(() => server.Errors.Contains("The warm-up", StringComparison.Ordinal));
+        await Tests.Waiting.Until(() => server.Errors.Contains("The warm-up has finished", StringComparison.Ordinal));
 
-        Assert.Contains("The warm-up has finished", server.Errors, StringComparison.Ordinal);
+        Assert.DoesNotContain("the warm-up failed", server.Errors, StringComparison.Ordinal);
     }
 
     /// <summary>The rows of each table as text, once the work that follows the loading of the demo has ended.</summary>
@@ -147,7 +150,7 @@ public class WarmingUp
     /// <summary>Awaits a task in place of the call for a single centre, which only the warm-up makes.</summary>
     private sealed class InterruptedGateway(Task interruption) : RunningGateway, IOutgoingGrainCallFilter
     {
-        public bool HasInterrupted { get; private set; }
+        public int Interruptions { get; private set; }
 
         public Task WarmUpTask => Services.GetServices<IHostedService>().OfType<WarmUp>().Single().ExecuteTask!;
 
@@ -159,7 +162,7 @@ public class WarmingUp
                 return context.Invoke();
             }
 
-            HasInterrupted = true;
+            Interruptions++;
             return interruption;
         }
 

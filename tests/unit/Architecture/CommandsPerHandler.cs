@@ -30,9 +30,10 @@ public class CommandsPerHandler
         ["TodayPages.Count"] = "One for each head count, so that a refused one does not stop the others.",
 
         // No command is sent: these open pages through the method that also handles forms.
+        ["PageWarmUp.RenderDeskOfFirstCentre"] = "Opens a centre's first page, then its news.",
         ["PageWarmUp.RenderDeskOfLatestActivity"] = "Opens an organiser's first page, then the activity's.",
         ["PageWarmUp.RenderDeskOfLatestResponses"] = "Opens one page for each response.",
-        ["PageWarmUp.RenderDeskPages"] = "Opens the most used pages one after the other.",
+        ["PageWarmUp.get_Steps"] = "Lists the most used pages, which are opened one after the other.",
 
         // At most one of the commands changes anything.
         ["ClosingAnswers.Answer"] = "After a failure, the question is shown again with its dry runs.",
