@@ -206,7 +206,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             new ShownUpdate(
                 entry,
                 text,
-                TitleSentence.RemoveFromHtml(text.Title, HtmlSanitizer.RenderMarkdown(text.Body)),
+                TitleSentence.RemoveFromHtml(text.Title, RenderedHtmlCache.GetOrRender(text.Body)),
                 via,
                 announced,
                 doors
