@@ -44,6 +44,7 @@ internal sealed class AgendaSources
             .SelectMany(it => it.OrganisingCentres, (activity, centre) => (activity, centre))
             .ToLookup(it => it.centre, it => it.activity);
         DatesReplacedByActivities = new(Activities);
+        ComingDates = new(this);
         _offeringsById = new(() => Offerings.ToDictionary(it => it.View.Id));
         _byId = new(() => Activities.ToDictionary(it => it.View.Id));
 
@@ -74,6 +75,8 @@ internal sealed class AgendaSources
 
     /// <summary>The dates of offerings that activities take the place of.</summary>
     public ReplacedOfferingDates DatesReplacedByActivities { get; }
+
+    public ComingDates ComingDates { get; }
 
     public PlacedOffering ResolvePlace(OfferingView offering) =>
         new(offering, CentresById.GetValueOrDefault(VenueCentreOf(offering)));

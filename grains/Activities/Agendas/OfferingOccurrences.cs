@@ -3,6 +3,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpeningHours;
 using NetworkBackend.Places;
+using NetworkBackend.Selections;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
@@ -30,6 +31,7 @@ internal sealed class PlacedOffering
         var times = view.Facts.Times;
         View = view;
         VenueCentre = centre;
+        Audience = [.. view.Facts.ForWhom.Union(SuggestedTag.PeopleIn(view.Facts.Tags ?? []))];
         MapPosition = place.Town is null ? null : CentrePremisesMatching.LocateOnMap(centre, place.Town, place.Address);
         IsAtCentre = place.Location is { } location
             ? location.Kind == LocationKind.House
@@ -53,6 +55,9 @@ internal sealed class PlacedOffering
     public OfferingView View { get; }
 
     public CentreWithHours? VenueCentre { get; }
+
+    /// <summary>Whom it is for, also by its tags.</summary>
+    public ImmutableArray<ForWhom> Audience { get; }
 
     /// <summary>Null if it is online or on the telephone.</summary>
     public Place? MapPosition { get; }

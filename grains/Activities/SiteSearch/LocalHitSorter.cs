@@ -9,13 +9,11 @@ using NetworkBackend.Shared.Search;
 namespace NetworkBackend.SiteSearch;
 
 /// <summary>An offering, activity or centre with the words of a question.</summary>
-/// <param name="Dates">Its dates on the days that were asked for, then all coming ones. Computed when read.</param>
-internal sealed record LocalHit(FoundRow Row, HitFit Fit, int? Distance, IEnumerable<Occurrence> Dates)
+/// <param name="FirstDate">Its first date on the days that were asked for, or else its next.</param>
+internal sealed record LocalHit(FoundRow Row, HitFit Fit, int? Distance, Occurrence? FirstDate)
 {
     /// <summary>True if its title has the words.</summary>
     public bool IsInTitle { get; init; }
-
-    public Occurrence? FirstDate => field ??= Dates.FirstOrDefault();
 }
 
 /// <summary>Applies the place and the days of a question to its hits, by what the agenda says. Pure.</summary>
@@ -31,7 +29,7 @@ internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion quest
     public ImmutableArray<LocalHit> Sort(IEnumerable<FoundRow> rows, HashSet<string> inTitle)
     {
         var assessed = rows.Select(it => Assess(it, inTitle.Contains(it.Id))).OfType<LocalHit>();
-        var hits = assessed.Select(it => it with { IsInTitle = inTitle.Contains(it.Row.Id) }).ToArray();
+        var hits = assessed.Select(it => inTitle.Contains(it.Row.Id) ? it with { IsInTitle = true } : it).ToArray();
         var doesAnyFit = hits.Any(it => it.Fit == HitFit.Fits && (it.Row.Kind != ThingKind.Centre || it.IsInTitle));
         return
         [
@@ -55,7 +53,7 @@ internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion quest
             // A centre that is asked for by name answers any day with its hours.
             var position = sources.CentresById.GetValueOrDefault(new(row.Id))?.Location;
             var fit = FitOf(position, isOnline: false, isOnDay: isInTitle);
-            return new(row, fit, question.Place?.DistanceTo(position), Dates: []);
+            return new(row, fit, question.Place?.DistanceTo(position), FirstDate: null);
         }
 
         if (row.Kind == ThingKind.Activity)
@@ -68,11 +66,14 @@ internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion quest
 
     private LocalHit Assess(FoundRow row, PlacedOffering offering)
     {
-        var (asked, coming) = ListDates([offering], sources.ActivitiesReplacingDatesOf(offering.View));
+        var asked = question.Days.Dates.IsEmpty ? null : FindAskedDate(offering);
+        var date = asked ?? sources.ComingDates.FindNext(offering, now);
         var isByAppointment = offering.View.Facts.Times.Times.IsEmpty;
         var isOver = !isByAppointment && offering.FirstPossibleDayFrom(_today) is null;
-        var fit = isOver ? HitFit.Over : FitOf(offering.MapPosition, offering.DisplayedPlace.IsOnline, asked.Any());
-        return new(row, fit, question.Place?.DistanceTo(offering.MapPosition), asked.Concat(coming));
+        var fit = isOver
+            ? HitFit.Over
+            : FitOf(offering.MapPosition, offering.DisplayedPlace.IsOnline, asked is not null);
+        return new(row, fit, question.Place?.DistanceTo(offering.MapPosition), date);
     }
 
     private LocalHit Assess(FoundRow row, PlacedActivity activity)
@@ -81,12 +82,12 @@ internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion quest
         var isPlanned = activity.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full;
         if (!isPlanned || activity.Ends <= now)
         {
-            return new(row, HitFit.Over, distance, Dates: []);
+            return new(row, HitFit.Over, distance, FirstDate: null);
         }
 
-        var (asked, coming) = ListDates(offerings: [], [activity]);
-        var fit = FitOf(activity.MapPosition, activity.DisplayedPlace.IsOnline, asked.Any());
-        return new(row, fit, distance, asked.Concat(coming));
+        var asked = question.Days.Dates.IsEmpty ? null : FindAskedDate(activity);
+        var fit = FitOf(activity.MapPosition, activity.DisplayedPlace.IsOnline, asked is not null);
+        return new(row, fit, distance, asked ?? sources.ComingDates.FindNext(activity, now));
     }
 
     private HitFit FitOf(Place? position, bool isOnline, bool isOnDay)
@@ -105,21 +106,19 @@ internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion quest
         return isNear ? HitFit.OtherDay : HitFit.Elsewhere;
     }
 
-    private (IEnumerable<Occurrence> OnAskedDays, IEnumerable<Occurrence> Coming) ListDates(
-        ImmutableArray<PlacedOffering> offerings,
-        IEnumerable<PlacedActivity> activities
-    )
+    private Occurrence? FindAskedDate(PlacedOffering offering) =>
+        FindAskedDate(day => sources.ComingDates.InPeriod(offering, day, now));
+
+    private Occurrence? FindAskedDate(PlacedActivity activity) =>
+        FindAskedDate(day => sources.ComingDates.InPeriod(activity, day, now));
+
+    private Occurrence? FindAskedDate(Func<Period, IEnumerable<Occurrence>> datesIn)
     {
         var onAskedDays =
             from day in question.Days.Dates
-            from date in DatesIn(new(day, day))
+            from date in datesIn(new(day, day))
             where date.Ends > question.Days.StartOn(day, now)
             select date;
-        return (onAskedDays, DatesIn(new(_today, _today.AddYears(1))));
-
-        IEnumerable<Occurrence> DatesIn(Period period) =>
-            Agenda
-                .OccurrencesInPeriod(offerings, activities, sources.DatesReplacedByActivities, period, now)
-                .Where(it => it.Ends > now && !it.IsCancelled && it.Precision != TimePrecision.Rough);
+        return onAskedDays.FirstOrDefault();
     }
 }

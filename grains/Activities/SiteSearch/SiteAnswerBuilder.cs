@@ -21,10 +21,14 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
         var hasLocal = request.After is null || !question.HasFilter;
         LocalHit[] local = hasLocal ? [.. hits.Local.Skip(request.LocalOffset).Take(HitFinder.PageSize)] : [];
         var others = request.LocalOffset == 0 ? hits.Others : [];
+
+        // An offering's card has its next date instead of a snippet.
+        var offerings = local.Where(it => it.Row.Kind == ThingKind.Offering).Select(it => it.Row.Id);
         var things = await results.Read(
             [.. local.Select(it => it.Row), .. others],
             hits.Criteria,
             language: null,
+            idsWithoutSnippet: [.. offerings],
             cancellation
         );
         var localHits = local.Zip(things, (hit, thing) =>

@@ -38,7 +38,7 @@ internal sealed class SearchQueries(IReadModel readModel, ISearchIndex index, Se
         }
 
         var rows = await scope.FindBest(criteria, after, limit, cancellation);
-        return await results.Read(rows, criteria, selection.Language, cancellation);
+        return await results.Read(rows, criteria, selection.Language, idsWithoutSnippet: [], cancellation);
     }
 
     private static IEnumerable<Clause> LabelClauses(Selection selection) =>

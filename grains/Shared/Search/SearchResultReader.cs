@@ -16,6 +16,7 @@ internal sealed class SearchResultReader(IReadModel readModel, IEnumerable<IConc
         ImmutableArray<FoundRow> rows,
         ImmutableArray<SearchCriterion> criteria,
         string? language,
+        HashSet<string> idsWithoutSnippet,
         CancellationToken cancellation
     )
     {
@@ -33,7 +34,8 @@ internal sealed class SearchResultReader(IReadModel readModel, IEnumerable<IConc
                 body = await ReadBestSection(StreamOf(row), sections, snippets, cancellation) ?? body;
             }
 
-            hits.Add(ToSearchResult(row, shownLanguage, snippets.Highlight(title), snippets.BestSnippetOf(body)));
+            var snippet = snippets.BestSnippetOf(idsWithoutSnippet.Contains(row.Id) ? "" : body);
+            hits.Add(ToSearchResult(row, shownLanguage, snippets.Highlight(title), snippet));
         }
 
         return await warnings.AddWarningsTo([.. hits], cancellation);

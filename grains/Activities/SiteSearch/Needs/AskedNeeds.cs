@@ -88,7 +88,7 @@ internal sealed record AskedNeeds(ImmutableArray<NeedMention> Mentions)
         }
 
         var longest = mentions.Where(it => !mentions.Exists(it.IsPartOf));
-        AskedNeeds needs = new([.. longest.OrderBy(it => Need.All.IndexOf(it.Need))]);
+        AskedNeeds needs = new([.. longest.OrderBy(it => it.Need.Rank)]);
         return needs with { Threat = ThreatWords.Read(typed, needs) };
     }
 

@@ -16,11 +16,13 @@ internal enum NeedKind
 /// <summary>Something that people seek help for: one line of needs.txt, which describes its format.</summary>
 /// <param name="Written">The words that centres write. A text needs only one of them.</param>
 /// <param name="Typed">The words that people type.</param>
+/// <param name="Rank">Its place in the file, from 0.</param>
 internal sealed record Need(
     NeedKind Kind,
     NeedName Name,
     ImmutableArray<SearchCriterion> Written,
-    ImmutableArray<TypedPhrase> Typed
+    ImmutableArray<TypedPhrase> Typed,
+    int Rank
 )
 {
     private const StringSplitOptions Trimmed = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
@@ -48,6 +50,7 @@ internal sealed record Need(
     private static IEnumerable<Need> Parse(IEnumerable<string> lines)
     {
         var kind = NeedKind.Troubles;
+        var rank = 0;
         var joined = string.Join('\n', lines).Replace("\n ", " ", StringComparison.Ordinal);
         foreach (var line in joined.Split('\n'))
         {
@@ -57,12 +60,12 @@ internal sealed record Need(
             }
             else
             {
-                yield return ParseLine(kind, line);
+                yield return ParseLine(kind, line, rank++);
             }
         }
     }
 
-    private static Need ParseLine(NeedKind kind, string line)
+    private static Need ParseLine(NeedKind kind, string line, int rank)
     {
         if (
             line.Split('|', Trimmed) is not [var names, var written, var typed]
@@ -76,7 +79,8 @@ internal sealed record Need(
             kind,
             new(bokmal, nynorsk, english, IsTopic: kind is NeedKind.Troubles or NeedKind.LifeEvents),
             [.. written.Split(',', Trimmed).Select(ParseWritten)],
-            [.. typed.Split(',', Trimmed).Select(TypedPhrase.Parse)]
+            [.. typed.Split(',', Trimmed).Select(TypedPhrase.Parse)],
+            rank
         );
     }
 

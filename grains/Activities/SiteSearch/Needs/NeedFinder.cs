@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using NetworkBackend.Agendas;
-using NetworkBackend.Search;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.SiteSearch;
@@ -8,11 +7,6 @@ namespace NetworkBackend.SiteSearch;
 /// <summary>Adds the offerings and activities that meet a question's needs to the hits of its words.</summary>
 internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, AskedNeeds needs, SiteQuestion request)
 {
-    private static readonly Clause isOfferingOrActivity = new Clause.Any([
-        new Clause.Term(SearchLabelTerms.KindTerm(ThingKind.Offering)),
-        new Clause.Term(SearchLabelTerms.KindTerm(ThingKind.Activity)),
-    ]);
-
     /// <summary>They say how much of a need somebody has, and name no other subject: "har ingen venner".</summary>
     private static readonly FrozenSet<string> wordsOfDegree = (
         "ingen ikke ikkje itj aldri alltid ofte mye mykje lite flere fleire nok uten utan "
@@ -77,7 +71,7 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
         List<(Need Need, FoundRow Row)> matches = [];
         foreach (var need in needs.Sought.Concat(needs.Preferred))
         {
-            var found = await Search(need.Written, SearchTiers.AnyFormAnywhere, cancellation);
+            var found = await Search(need.Written, inTitle: false, cancellation);
             matches.AddRange(found.Select(row => (need, row)));
         }
 
@@ -100,18 +94,24 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
             return direct;
         }
 
-        var inTitle = await Search(sought.SelectMany(it => it.Written), SearchTiers.AnyFormInTitle, cancellation);
+        var inTitle = await FindIds(sought.Select(it => it.Written), inTitle: true, cancellation);
         var ownWords = SearchCriterion.ParseQuery(QuestionWord.Join(needs.SingleWordsFor(sought)));
-        var withOwnWord = ownWords.IsEmpty ? [] : await Search(ownWords, SearchTiers.AnyFormAnywhere, cancellation);
+        var withOwnWord = ownWords.IsEmpty ? [] : await FindIds([ownWords], inTitle: false, cancellation);
         var ofRelationships = needs.Relationships.IsEmpty
             ? []
-            : await Search(Need.Relationships.SelectMany(it => it.Written), SearchTiers.AnyFormAnywhere, cancellation);
+            : await FindIds(
+                [
+                    [.. Need.Relationships.SelectMany(it => it.Written)],
+                ],
+                inTitle: false,
+                cancellation
+            );
         NeedRanking ranking = new(needs, sources, matches.ToLookup(it => it.Row.Id, it => it.Need))
         {
             WithWords = [.. direct.Select(it => it.Row.Id)],
-            WithOwnWord = [.. withOwnWord.Select(it => it.Id)],
-            WithNeedInTitle = [.. inTitle.Select(it => it.Id)],
-            WithRelationship = [.. ofRelationships.Select(it => it.Id)],
+            WithOwnWord = withOwnWord,
+            WithNeedInTitle = inTitle,
+            WithRelationship = ofRelationships,
         };
         return ranking.Order(direct.UnionBy(hits, it => it.Row.Id));
     }
@@ -122,13 +122,26 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
         return sorter.Sort(rows, inTitle: []).RemoveAll(it => it.Fit == HitFit.Over);
     }
 
-    private Task<ImmutableArray<FoundRow>> Search(
-        IEnumerable<SearchCriterion> words,
-        Func<ImmutableArray<SearchCriterion>, Clause> match,
+    /// <summary>Each group of words is searched by itself, so that other questions can use its matches.</summary>
+    private async Task<HashSet<string>> FindIds(
+        IEnumerable<ImmutableArray<SearchCriterion>> groups,
+        bool inTitle,
         CancellationToken cancellation
     )
     {
-        Clause.Any anyWord = new([.. words.Select(it => match([it]))]);
-        return scope.Only(isOfferingOrActivity).FindNewest(anyWord, HitFinder.MaxLocalHits, cancellation);
+        HashSet<string> ids = [];
+        foreach (var words in groups)
+        {
+            var found = await Search(words, inTitle, cancellation);
+            ids.UnionWith(found.Select(it => it.Id));
+        }
+
+        return ids;
     }
+
+    private Task<ImmutableArray<FoundRow>> Search(
+        ImmutableArray<SearchCriterion> words,
+        bool inTitle,
+        CancellationToken cancellation
+    ) => NeedMatchCache.For(sources).Find(scope, words, inTitle, cancellation);
 }

@@ -10,6 +10,8 @@ namespace NetworkBackend.SiteSearch;
 /// <param name="needsById">The needs that each of them meets, the most important first.</param>
 internal sealed class NeedRanking(AskedNeeds needs, AgendaSources sources, ILookup<string, Need> needsById)
 {
+    private readonly bool _isRelativeAsking = needs.IsRelativeAsking;
+
     /// <summary>How well something suits the person who asks, best first.</summary>
     private enum AudienceFit
     {
@@ -33,23 +35,21 @@ internal sealed class NeedRanking(AskedNeeds needs, AgendaSources sources, ILook
 
     public ImmutableArray<LocalHit> Order(IEnumerable<LocalHit> hits) =>
         [
-            .. hits.OrderBy(it => it.Fit)
-                .ThenByDescending(it => it.IsInTitle && !needs.IsRelativeAsking)
-                .ThenBy(it => needs.IsRelativeAsking ? FitForRelative(it.Row) : FitForOneself(it.Row))
-                .ThenByDescending(it => WithWords.Contains(it.Row.Id) && it.Row.Kind != ThingKind.Centre)
-                .ThenByDescending(it => needs.CountMentionsOf(needsById[it.Row.Id]))
-                .ThenBy(it => it.Distance ?? int.MaxValue)
-                .ThenBy(it => Need.All.IndexOf(needsById[it.Row.Id].FirstOrDefault(Need.All[^1])))
-                .ThenByDescending(it => it.Row.Kind == ThingKind.Offering)
-                .ThenByDescending(it => WithOwnWord.Contains(it.Row.Id))
-                .ThenByDescending(it => WithNeedInTitle.Contains(it.Row.Id))
-                .ThenByDescending(it => needsById[it.Row.Id].Count()),
+            .. from hit in hits
+            let met = needsById[hit.Row.Id]
+            orderby hit.Fit, hit.IsInTitle && !_isRelativeAsking descending, _isRelativeAsking
+                ? FitForRelative(hit.Row)
+                : FitForOneself(hit.Row), WithWords.Contains(hit.Row.Id)
+                && hit.Row.Kind != ThingKind.Centre descending, needs.CountMentionsOf(met) descending, hit.Distance
+                ?? int.MaxValue, met.FirstOrDefault(Need.All[^1]).Rank, hit.Row.Kind
+                == ThingKind.Offering descending, WithOwnWord.Contains(hit.Row.Id) descending, WithNeedInTitle.Contains(
+                hit.Row.Id
+            ) descending, met.Count() descending
+            select hit,
         ];
 
-    private ForWhom[] AudienceOf(FoundRow row) =>
-        row.Kind == ThingKind.Offering && sources.FindOffering(new(row.Id))?.View.Facts is { } facts
-            ? [.. facts.ForWhom.Union(SuggestedTag.PeopleIn(facts.Tags ?? []))]
-            : [];
+    private ImmutableArray<ForWhom> AudienceOf(FoundRow row) =>
+        row.Kind == ThingKind.Offering ? sources.FindOffering(new(row.Id))?.Audience ?? [] : [];
 
     private AudienceFit FitForRelative(FoundRow row)
     {

@@ -23,6 +23,23 @@ public partial class AskingTheSite
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_repeated_need_follows_each_change_of_its_offerings(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.Finds("crochet");
+
+        var id = await site.AddOffering("kompasset", "Hekling med Kari", "sun");
+        await site.Finds("crochet", "Hekling med Kari");
+
+        var texts = ExampleItems.InBokmal("Hekling", "Velkommen.");
+        await site.Operator.Patch($"/v1/offerings/{id}", new { texts }, IfMatch.Any).IsStatus(200);
+        await site.Finds("crochet", "Hekling");
+
+        await site.EndOfferings(id);
+        await site.Finds("crochet");
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_page_names_the_need_and_the_api_reads_no_need(DatabaseKind kind)
     {
         var site = await sites.On(kind);
