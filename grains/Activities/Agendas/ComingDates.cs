@@ -27,7 +27,7 @@ internal sealed class ComingDates(AgendaSources sources)
         var year = YearFrom(now);
         var date = InPeriod(offering, year, now).FirstOrDefault();
 
-        // An activity's sign-up can open or close at any time. The state of an offering's date changes only at midnight.
+        // An activity's sign-up can open or close at any time. An offering's date changes only at midnight.
         if (date?.Activity is null)
         {
             var midnight = Oslo.StartOfNextDay(year.FirstDay);

@@ -97,15 +97,10 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
         var inTitle = await FindIds(sought.Select(it => it.Written), inTitle: true, cancellation);
         var ownWords = SearchCriterion.ParseQuery(QuestionWord.Join(needs.SingleWordsFor(sought)));
         var withOwnWord = ownWords.IsEmpty ? [] : await FindIds([ownWords], inTitle: false, cancellation);
+        ImmutableArray<SearchCriterion> relationships = [.. Need.Relationships.SelectMany(it => it.Written)];
         var ofRelationships = needs.Relationships.IsEmpty
             ? []
-            : await FindIds(
-                [
-                    [.. Need.Relationships.SelectMany(it => it.Written)],
-                ],
-                inTitle: false,
-                cancellation
-            );
+            : await FindIds([relationships], inTitle: false, cancellation);
         NeedRanking ranking = new(needs, sources, matches.ToLookup(it => it.Row.Id, it => it.Need))
         {
             WithWords = [.. direct.Select(it => it.Row.Id)],

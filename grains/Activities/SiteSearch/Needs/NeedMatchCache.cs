@@ -59,6 +59,9 @@ internal sealed class NeedMatchCache
         return _matches.GetOrAdd(key, [.. found.Select(it => _rowsById.GetOrAdd(it.Id, it))]);
     }
 
-    private static string KeyOf(SearchCriterion word) =>
-        $"{string.Join(' ', word.Words)}({word.IsPrefix} {word.Forms.IsEmpty} {string.Concat(word.Parts.Select(KeyOf))})";
+    private static string KeyOf(SearchCriterion word)
+    {
+        var parts = string.Concat(word.Parts.Select(KeyOf));
+        return $"{string.Join(' ', word.Words)}({word.IsPrefix} {word.Forms.IsEmpty} {parts})";
+    }
 }

@@ -35,17 +35,19 @@ internal sealed class NeedRanking(AskedNeeds needs, AgendaSources sources, ILook
 
     public ImmutableArray<LocalHit> Order(IEnumerable<LocalHit> hits) =>
         [
-            .. from hit in hits
-            let met = needsById[hit.Row.Id]
-            orderby hit.Fit, hit.IsInTitle && !_isRelativeAsking descending, _isRelativeAsking
-                ? FitForRelative(hit.Row)
-                : FitForOneself(hit.Row), WithWords.Contains(hit.Row.Id)
-                && hit.Row.Kind != ThingKind.Centre descending, needs.CountMentionsOf(met) descending, hit.Distance
-                ?? int.MaxValue, met.FirstOrDefault(Need.All[^1]).Rank, hit.Row.Kind
-                == ThingKind.Offering descending, WithOwnWord.Contains(hit.Row.Id) descending, WithNeedInTitle.Contains(
-                hit.Row.Id
-            ) descending, met.Count() descending
-            select hit,
+            .. hits.Select(it => (Hit: it, it.Row, Met: needsById[it.Row.Id]))
+                .OrderBy(it => it.Hit.Fit)
+                .ThenByDescending(it => it.Hit.IsInTitle && !_isRelativeAsking)
+                .ThenBy(it => _isRelativeAsking ? FitForRelative(it.Row) : FitForOneself(it.Row))
+                .ThenByDescending(it => WithWords.Contains(it.Row.Id) && it.Row.Kind != ThingKind.Centre)
+                .ThenByDescending(it => needs.CountMentionsOf(it.Met))
+                .ThenBy(it => it.Hit.Distance ?? int.MaxValue)
+                .ThenBy(it => it.Met.FirstOrDefault(Need.All[^1]).Rank)
+                .ThenByDescending(it => it.Row.Kind == ThingKind.Offering)
+                .ThenByDescending(it => WithOwnWord.Contains(it.Row.Id))
+                .ThenByDescending(it => WithNeedInTitle.Contains(it.Row.Id))
+                .ThenByDescending(it => it.Met.Count())
+                .Select(it => it.Hit),
         ];
 
     private ImmutableArray<ForWhom> AudienceOf(FoundRow row) =>
