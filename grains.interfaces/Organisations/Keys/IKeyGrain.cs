@@ -13,7 +13,12 @@ public interface IKeyGrain : IGrainWithStringKey
 
     /// <summary>Issues the key like <see cref="Issue"/>, with the next code of a <see cref="SignInChain"/>.</summary>
     [Alias("issue-after")]
-    Task<Outcome<KeyView>> IssueNextInChain(Command command, KeyRequest request, string code, CancellationToken cancellation);
+    Task<Outcome<KeyView>> IssueNextInChain(
+        Command command,
+        KeyRequest request,
+        string code,
+        CancellationToken cancellation
+    );
 
     /// <summary>Revokes the key, effective from the next request. Idempotent.</summary>
     [Alias("revoke")]
@@ -37,12 +42,14 @@ public interface IKeyGrain : IGrainWithStringKey
     Task<Outcome<KeyView>> Rotate(Command command, KeyId successor, TimeSpan overlap, CancellationToken cancellation);
 
     /// <summary>Issues this key as the successor of another one, whose grain has checked the permission.</summary>
+    /// <param name="first">After a rotation, the key whose idempotency keys this one shares; null for a session.</param>
     [Alias("succeed")]
-    Task<Outcome<KeyView>> IssueSuccessor(Command command, KeyRequest request, CancellationToken cancellation);
-
-    /// <summary>The same after a rotation: this key shares the idempotency keys of <paramref name="first"/>.</summary>
-    [Alias("inherit")]
-    Task<Outcome<KeyView>> IssueRotatedSuccessor(Command command, KeyRequest request, KeyId first, CancellationToken cancellation);
+    Task<Outcome<KeyView>> IssueSuccessor(
+        Command command,
+        KeyRequest request,
+        KeyId? first,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Exchanges a sign-in link for a browser session. A link works once, then gives <c>auth.link_ended</c>. Repeating

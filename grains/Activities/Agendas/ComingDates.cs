@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Agendas;
 

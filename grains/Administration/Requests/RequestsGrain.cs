@@ -47,11 +47,14 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             ? await finder.Find(command.By, organisation, words, cancellation)
             : null;
         FoundPeople result = new([.. persons.Take(MaxResults)], persons.Count > MaxResults) { Texts = texts };
-        var outcome = await Record(command, _ => new PeopleSearched(persons.Count), cancellation);
-        return outcome.Select(_ => result);
+        return await Execute(command, _ => new PeopleSearched(persons.Count), _ => result, cancellation);
     }
 
-    public async Task<Outcome<StoredData>> DiscloseSubjectData(Command command, DataSubject subject, CancellationToken cancellation)
+    public async Task<Outcome<StoredData>> DiscloseSubjectData(
+        Command command,
+        DataSubject subject,
+        CancellationToken cancellation
+    )
     {
         if (RequestLog.CheckIsLeaderOrOperator(command.By, AskedOrganisation) is { } refusal)
         {
@@ -83,11 +86,14 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         {
             Unsaved = person is null ? [] : await people.UnsavedTextsOf(person.Id, AskedOrganisation, cancellation),
         };
-        var outcome = await Record(command, _ => new DataShown(registrations.Length), cancellation);
-        return outcome.Select(_ => data);
+        return await Execute(command, _ => new DataShown(registrations.Length), _ => data, cancellation);
     }
 
-    public async Task<Outcome<DataSubject>> EraseSubjectData(Command command, DataSubject subject, CancellationToken cancellation)
+    public async Task<Outcome<DataSubject>> EraseSubjectData(
+        Command command,
+        DataSubject subject,
+        CancellationToken cancellation
+    )
     {
         var refusal = RequestLog.CheckIsLeaderOrOperator(command.By, AskedOrganisation)
             ?? await CheckMayEraseLastLeader(command.By, subject.Person, cancellation);
@@ -117,8 +123,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             return rest; // nothing was erased, and the audit log must not say so
         }
 
-        var outcome = await Record(command, _ => new DataErased(registrations.Length - left.Count), cancellation);
-        return outcome.Select(_ => rest);
+        return await Execute(command, _ => new DataErased(registrations.Length - left.Count), _ => rest, cancellation);
     }
 
     private async Task<Refusal?> CheckMayEraseLastLeader(Caller by, PersonId? person, CancellationToken cancellation)

@@ -132,6 +132,8 @@ internal sealed record Webhook
 
     public Decision<WebhookEvent> Remove(Caller by) => CheckEditor(by) is { } refusal ? refusal : new WebhookRemoved();
 
+    public Refusal? CheckCanReplay(Caller by) => CheckEditor(by) ?? (IsActive ? null : WebhookRefusals.Disabled);
+
     /// <summary>
     /// Disables the webhook automatically, because its server answered 410 Gone or has been unavailable for too long.
     /// </summary>

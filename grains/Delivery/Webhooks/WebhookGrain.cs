@@ -42,24 +42,18 @@ internal sealed partial class WebhookGrain(
     {
         var exists = draft.Organisation is not { } id || await GrainFactory.OrganisationExists(id, cancellation);
         var listed = await OtherWebhooksOf(draft.Organisation, command.By, cancellation);
-        var outcome = await RecordAndView(
+        var tracking = await selected.TrackInitialItemsStatements(Id, draft.Selection, cancellation);
+        var ownCount = draft.Organisation is null ? 0 : listed.Length;
+        var outcome = await Execute(
             command,
-            webhook =>
-                webhook.Register(
-                    command.By,
-                    draft,
-                    command.Id,
-                    exists,
-                    draft.Organisation is null ? 0 : listed.Length,
-                    clock.Now()
-                ),
-            await selected.TrackInitialItemsStatements(Id, draft.Selection, cancellation),
-            command.Id,
+            it => it.Register(command.By, draft, command.Id, exists, ownCount, clock.Now()).Writing(tracking),
+            BuildView,
             cancellation
         );
         return outcome.Select(webhook =>
             webhook with
             {
+                Secret = SecretIfStillValid(command),
                 SameAddress = [.. listed.Where(other => other.Address == webhook.Address).Select(other => other.Id)],
             }
         );
@@ -67,16 +61,11 @@ internal sealed partial class WebhookGrain(
 
     public async Task<Outcome<WebhookView>> Get(Caller by, CancellationToken cancellation)
     {
-        DeactivateSoonIfUnknown();
-        var state = Committed;
-        return state.CheckVisible(by) is { } refusal ? refusal : await BuildView(cancellation);
+        var current = await Read(cancellation);
+        return current.State.CheckVisible(by) is { } refusal ? refusal : await BuildView(current, by, cancellation);
     }
 
-    public async Task<Outcome<WebhookView>> Edit(
-        Command command,
-        WebhookChange change,
-        CancellationToken cancellation
-    )
+    public async Task<Outcome<WebhookView>> Edit(Command command, WebhookChange change, CancellationToken cancellation)
     {
         var state = Committed;
         var selection = change.Selection ?? state.Settings?.Selection;
@@ -88,31 +77,36 @@ internal sealed partial class WebhookGrain(
                 : [],
             .. beginsAnew ? await selected.TrackInitialItemsStatements(Id, selection, cancellation) : [],
         ];
-        return await RecordAndView(command, it => it.Change(command.By, change), alongside, null, cancellation);
+        return await Execute(command, it => it.Change(command.By, change).Writing(alongside), BuildView, cancellation);
     }
 
-    public Task<Outcome<WebhookView>> RotateSecret(Command command, TimeSpan overlap, CancellationToken cancellation) =>
-        RecordAndView(
+    public async Task<Outcome<WebhookView>> RotateSecret(
+        Command command,
+        TimeSpan overlap,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await Execute(
             command,
             it => it.Rotate(command.By, command.Id, overlap, clock.Now()),
-            [],
-            command.Id,
+            BuildView,
             cancellation
         );
+        return outcome.Select(it => it with { Secret = SecretIfStillValid(command) });
+    }
 
     public Task<Outcome<WebhookView>> Remove(Command command, CancellationToken cancellation) =>
-        RecordAndView(
+        Execute(
             command,
-            it => it.Remove(command.By),
-            DeliveryLog.RemoveWebhookStatements(Id),
-            null,
+            it => it.Remove(command.By).Writing(DeliveryLog.RemoveWebhookStatements(Id)),
+            BuildView,
             cancellation
         );
 
     public async Task<Outcome<DeliveryView>> SendTestEvent(Caller by, CancellationToken cancellation)
     {
-        DeactivateSoonIfUnknown();
-        if (Committed.CheckEditor(by) is { } refusal)
+        var current = await Read(cancellation);
+        if (current.State.CheckEditor(by) is { } refusal)
         {
             return refusal;
         }
@@ -152,7 +146,8 @@ internal sealed partial class WebhookGrain(
 
     public async Task<Outcome<DeliveryView>> ReplayDelivery(Caller by, string message, CancellationToken cancellation)
     {
-        if (CheckCanReplay(by) is { } refusal)
+        var current = await Read(cancellation);
+        if (current.State.CheckCanReplay(by) is { } refusal)
         {
             return refusal;
         }
@@ -168,7 +163,8 @@ internal sealed partial class WebhookGrain(
 
     public async Task<Outcome<WebhookView>> ReplayChangesSince(Caller by, long seq, CancellationToken cancellation)
     {
-        if (CheckCanReplay(by) is { } refusal)
+        var current = await Read(cancellation);
+        if (current.State.CheckCanReplay(by) is { } refusal)
         {
             return refusal;
         }
@@ -180,7 +176,7 @@ internal sealed partial class WebhookGrain(
 
         await deliveries.RequestReplay(Id, seq, cancellation);
         _ = DeliverDueMessages(CancellationToken.None);
-        return await BuildView(cancellation);
+        return await BuildView(current, by, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<DeliveryView>>> ListDeliveries(
@@ -191,8 +187,8 @@ internal sealed partial class WebhookGrain(
         CancellationToken cancellation
     )
     {
-        DeactivateSoonIfUnknown();
-        if (Committed.CheckVisible(by) is { } refusal)
+        var current = await Read(cancellation);
+        if (current.State.CheckVisible(by) is { } refusal)
         {
             return refusal;
         }
@@ -339,7 +335,7 @@ internal sealed partial class WebhookGrain(
         if (code is not null)
         {
             Command command = new(Caller.System, $"webhook:{Id}:{code}@{Journal.LastCommit.Version}", "");
-            await Record(command, it => it.Disable(code), CancellationToken.None);
+            await Execute(command, it => it.Disable(code), CancellationToken.None);
             return false;
         }
 
@@ -362,8 +358,8 @@ internal sealed partial class WebhookGrain(
         return result;
     }
 
-    private async Task<WebhookView> BuildView(CancellationToken cancellation) =>
-        Committed.ToView(Id, Journal.LastCommit.Version, null) with
+    private async Task<WebhookView> BuildView(Versioned<Webhook> current, Caller by, CancellationToken cancellation) =>
+        current.State.ToView(Id, current.Version, secret: null) with
         {
             PausedUntil = await PausedUntil(cancellation),
         };
@@ -376,38 +372,11 @@ internal sealed partial class WebhookGrain(
             ? until
             : null;
 
-    private Refusal? CheckCanReplay(Caller by)
-    {
-        DeactivateSoonIfUnknown();
-        return Committed.CheckEditor(by) ?? (Committed.IsActive ? null : WebhookRefusals.Disabled);
-    }
-
-    private async Task<Outcome<WebhookView>> RecordAndView(
-        Command command,
-        Func<Webhook, Decision<WebhookEvent>> decide,
-        ImmutableArray<Statement> alongside,
-        string? secretOf,
-        CancellationToken cancellation
-    )
-    {
-        var outcome = await Record(
-            command,
-            decide,
-            AppendExtras.None with
-            {
-                ExtraStatements = alongside,
-            },
-            cancellation
-        );
-
-        // A repeated request returns the secret again, unless it is no longer valid.
-        var secret =
-            secretOf is not null && Committed.ValidSecretSeeds(clock.GetUtcNow()).Contains(secretOf)
-                ? secrets.DeriveSecret(Id, secretOf)
-                : null;
-        var pause = outcome.Succeeded ? await PausedUntil(cancellation) : null;
-        return outcome.Select(it => it.State.ToView(Id, it.Version, secret) with { PausedUntil = pause });
-    }
+    /// <summary>The secret that a command made. A repeated request returns it again, unless it is no longer valid.</summary>
+    private string? SecretIfStillValid(Command command) =>
+        Committed.ValidSecretSeeds(clock.GetUtcNow()).Contains(command.Id)
+            ? secrets.DeriveSecret(Id, command.Id)
+            : null;
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "Webhook {Webhook} got {Message}: {Outcome}")]
     private partial void Called(WebhookId webhook, string message, string outcome);

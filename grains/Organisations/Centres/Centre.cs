@@ -21,7 +21,10 @@ internal readonly record struct CentreContext(
     bool IsNameTaken,
     string? NewPictureAlt,
     bool ErasesEarlier
-);
+)
+{
+    public DateTimeOffset Now { get; init; }
+}
 
 /// <summary>The facts that <see cref="Centre.Close"/> needs from other grains.</summary>
 /// <param name="HasUpcomingItems">The centre has coming activities, or offerings that have not ended.</param>
@@ -54,7 +57,7 @@ internal sealed record Centre
     public Decision<CentreEvent> Put(Caller by, OrganisationId id, CentreProfile sentProfile, CentreContext context)
     {
         var profile = FillOmittedFields(sentProfile);
-        return Profile switch
+        Decision<CentreEvent> saved = Profile switch
         {
             _ when CheckPictureIsOwn(context.IsPictureUnknownOrNotOwned) is { } refusal => refusal,
             null when !by.IsOperator => CentreRefusals.NotTheOperator,
@@ -71,6 +74,11 @@ internal sealed record Centre
             _ when profile == Profile => Decision.AlreadySo,
             _ => new CentreChanged(profile),
         };
+
+        // The erasure of earlier profiles includes their logos.
+        return context.ErasesEarlier
+            ? saved.ErasingEarlierVersions()
+            : saved.Writing(EraseReplacedLogoStatements(id, profile, context.Now));
     }
 
     /// <summary>
@@ -116,14 +124,14 @@ internal sealed record Centre
             };
     }
 
-    /// <summary>Checks a request to erase the earlier profiles. The erasure adds its own event.</summary>
-    public Decision<CentreEvent> AuthoriseRedaction(Caller by, OrganisationId id, string reason) =>
+    /// <summary>Erases the earlier profiles. The search of the history adds the event.</summary>
+    public Decision<CentreEvent> RedactEarlierProfiles(Caller by, OrganisationId id, string reason) =>
         Profile switch
         {
             null => CentreRefusals.NotFound,
             _ when !by.MayEditFor(id) => CentreRefusals.NotAnEditor,
             _ when CommandTextFields.RedactionReason.Check(reason) is { } tooLong => tooLong,
-            _ => Decision.AlreadySo,
+            _ => Decision.Of<CentreEvent>().ErasingEarlierVersions(reason),
         };
 
     /// <summary>Closes the centre, or names another successor.</summary>
@@ -164,6 +172,15 @@ internal sealed record Centre
             CentreChanged changed => this with { Profile = changed.Profile },
             _ => this,
         };
+
+    private ImmutableArray<Statement> EraseReplacedLogoStatements(
+        OrganisationId id,
+        CentreProfile profile,
+        DateTimeOffset now
+    ) =>
+        Profile?.Logo is { } logo && logo != profile.Logo && logo != profile.Picture
+            ? StoredPictures.EraseReplacedStatements(logo, "centre", id.Value, now)
+            : [];
 
     private static Refusal? CheckAltText(string? alt) =>
         alt is null ? null : PictureCaptionFields.All.Check(new PictureCaption(alt));

@@ -19,8 +19,11 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
 
     private OrganisationId Id => new(IdText);
 
-    public Task<Outcome<CentreView>> SaveProfile(Command command, CentreProfile profile, CancellationToken cancellation) =>
-        WriteProfile(command, profile, pictureAlt: null, erasesEarlier: false, cancellation);
+    public Task<Outcome<CentreView>> SaveProfile(
+        Command command,
+        CentreProfile profile,
+        CancellationToken cancellation
+    ) => SaveProfile(command, profile, pictureAlt: null, erasesEarlier: false, cancellation);
 
     public async Task<Outcome<CentreView>> EditProfileAndContact(
         Command command,
@@ -39,7 +42,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
             storedContact
         );
         var edited = profile with { Contact = contact };
-        var saved = await WriteProfile(command, edited, pictureAlt, erasesEarlier, cancellation);
+        var saved = await SaveProfile(command, edited, pictureAlt, erasesEarlier, cancellation);
 
         // Opening hours from an earlier release can have a number or address of their own. The outbox replaces that
         // only if the profile changed, so notify the opening hours here too. A repeated command does so again, in case
@@ -54,39 +57,27 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
         return saved;
     }
 
-    public async Task<Outcome<CentreView>> ChangeContact(
+    /// <remarks>Does not wait for the outbox: its message goes to the hours grain, which is waiting for this call.</remarks>
+    public Task<Outcome<CentreView>> ChangeContact(
         Command command,
         ContactChange change,
         CancellationToken cancellation
-    )
-    {
-        var outcome = await Record(command, it => it.ChangeContact(command.By, Id, change), cancellation);
+    ) => Execute(command, it => it.ChangeContact(command.By, Id, change), ToView, cancellation);
 
-        // Not awaited: the message goes to the hours grain, which is waiting for this call to return.
-        Outbox.DispatchAndWaitBriefly(Deliver, CancellationToken.None).Ignore();
-        return outcome.Select(ToView);
-    }
-
-    public async Task<Outcome<CentreView>> RedactEarlierProfiles(
+    public Task<Outcome<CentreView>> RedactEarlierProfiles(
         Command command,
         string reason,
         CancellationToken cancellation
-    )
+    ) => Execute(command, it => it.RedactEarlierProfiles(command.By, Id, reason), ToView, cancellation);
+
+    public async Task<Outcome<CentreView>> Get(CancellationToken cancellation)
     {
-        var outcome = await RecordAndEraseEarlier(
-            command,
-            it => it.AuthoriseRedaction(command.By, Id, reason),
-            cancellation,
-            reason
-        );
-        return outcome.Select(ToView);
+        var current = await Read(cancellation);
+        return Exists ? ToView(current) : CentreRefusals.NotFound;
     }
 
-    public async Task<Outcome<CentreView>> Get(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current ? ToView(current) : CentreRefusals.NotFound;
-
     public async Task<bool> IsClosed(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { State.Closing: not null };
+        await Read(cancellation) is { State.Closing: not null };
 
     public async Task<Outcome<CentreView>> Close(
         Command command,
@@ -95,84 +86,68 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
     )
     {
         var context = await LoadClosingContext(command.By, successor, cancellation);
-        var outcome = await Record(
+        return await Execute(
             command,
             it => it.Close(command.By, Id, successor, context, clock.GetUtcNow()),
-            cancellation
+            ToView,
+            cancellation,
+            CommandOptions.WaitsForOutbox
         );
-        await Outbox.DispatchAndWaitBriefly(Deliver, cancellation);
-        return outcome.Select(ToView);
     }
 
-    public async Task<Outcome<CentreView>> Reopen(Command command, CancellationToken cancellation) =>
-        (await Record(command, it => it.Reopen(command.By), cancellation)).Select(ToView);
+    public Task<Outcome<CentreView>> Reopen(Command command, CancellationToken cancellation) =>
+        Execute(command, it => it.Reopen(command.By), ToView, cancellation);
 
     /// <summary>Wakes the grain that passes a new name or address on to the activities that show it.</summary>
     /// <remarks>Not awaited: the watcher also looks by itself, so a lost call only delays it.</remarks>
     protected override void OnCommitted(Decision<CentreEvent> decision) =>
         GrainFactory.VenueChangeRelay.TriggerPoll(CancellationToken.None).Ignore();
 
-    private async Task<Outcome<CentreView>> WriteProfile(
+    private async Task<Outcome<CentreView>> SaveProfile(
         Command command,
-        CentreProfile profile,
+        CentreProfile sentProfile,
         string? pictureAlt,
         bool erasesEarlier,
         CancellationToken cancellation
     )
     {
-        var by = command.By;
-        var isPictureForeign = await IsPictureUnknownOrNotOwned(profile.Picture, cancellation);
-        if (Centre.CheckPictureIsOwn(isPictureForeign) is { } refusal)
+        var context = await LoadContext(command.By, sentProfile, cancellation) with { ErasesEarlier = erasesEarlier };
+        if (Centre.CheckPictureIsOwn(context.IsPictureUnknownOrNotOwned) is { } refusal)
         {
             return refusal;
         }
 
-        profile = await WithoutComputedHours(profile, cancellation);
-        var storedLogo = Committed.Profile?.Logo;
-        var isLogoForeign = await GrainFactory.IsForeignLogo(by, profile.Logo, storedLogo, cancellation);
-        var alt = await AltTextChange.Prepare(GrainFactory, by, profile.Picture, pictureAlt, cancellation);
-        var isNameTaken = !isLogoForeign && await IsNameTaken(by, profile.Name, cancellation);
-        CentreContext context = new(
-            isPictureForeign,
-            isLogoForeign,
-            isNameTaken,
-            alt.IsEmpty ? null : pictureAlt,
-            erasesEarlier
+        var profile = await WithoutComputedHours(sentProfile, cancellation);
+        var alt = await AltTextChange.Prepare(GrainFactory, command.By, profile.Picture, pictureAlt, cancellation);
+        context = context with { NewPictureAlt = alt.IsEmpty ? null : pictureAlt };
+
+        var outcome = await Execute(
+            command,
+            it => alt.AddToDecisionUnchecked(it.Put(command.By, Id, profile, context), context.Now),
+            ToView,
+            cancellation,
+            CommandOptions.WaitsForOutbox
         );
-
-        var outcome = erasesEarlier
-            ? await RecordAndEraseEarlier(command, Decide, cancellation)
-            : await Record(command, Decide, cancellation);
-
         await alt.InvalidateCachesIfSaved(outcome.Succeeded);
-        await Outbox.DispatchAndWaitBriefly(Deliver, cancellation);
-        return outcome.Select(ToView);
-
-        Decision<CentreEvent> Decide(Centre centre)
-        {
-            var saved = centre.Put(by, Id, profile, context);
-
-            // The erasure of earlier profiles includes their logos.
-            var decision = erasesEarlier ? saved : saved.Then(events => EraseReplacedLogo(centre, events));
-            return alt.AddToDecisionUnchecked(decision, clock.Now());
-        }
+        return outcome;
     }
 
-    /// <summary>The statements that erase a logo which the profile no longer shows.</summary>
-    private Decision<CentreEvent> EraseReplacedLogo(Centre before, ImmutableArray<CentreEvent> events)
-    {
-        Decision<CentreEvent> unchanged = Decision.AlreadySo;
-        var after = events.Aggregate(before, (centre, change) => centre.With(change)).Profile;
-        if (before.Profile?.Logo is not { } logo || logo == after?.Logo || logo == after?.Picture)
+    private async Task<CentreContext> LoadContext(Caller by, CentreProfile profile, CancellationToken cancellation) =>
+        new(
+            IsPictureUnknownOrNotOwned: await IsPictureUnknownOrNotOwned(profile.Picture, cancellation),
+            IsLogoUnknownOrNotOwned: await GrainFactory.IsForeignLogo(
+                by,
+                profile.Logo,
+                Committed.Profile?.Logo,
+                cancellation
+            ),
+            IsNameTaken: await IsNameTaken(by, profile.Name, cancellation),
+            NewPictureAlt: null,
+            ErasesEarlier: false
+        )
         {
-            return unchanged;
-        }
-
-        return unchanged with
-        {
-            Statements = StoredPictures.EraseReplacedStatements(logo, "centre", Id.Value, clock.Now()),
+            Now = clock.Now(),
         };
-    }
 
     private async Task<bool> IsPictureUnknownOrNotOwned(PictureId? picture, CancellationToken cancellation) =>
         picture is { Value.Length: > 0 } id && await GrainFactory.Picture(id).GetOwner(cancellation) != Id;

@@ -51,11 +51,13 @@ internal sealed class KeyGrain(
         return IssueWithSecret(command, request, secret, cancellation);
     }
 
-    public async Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation)
-    {
-        var outcome = await Record(command, it => it.Revoke(command.By, clock.Now()), cancellation);
-        return outcome.Select(it => it.State.ToView(Id, secret: null, issuedBy: null));
-    }
+    public Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation) =>
+        Execute(
+            command,
+            it => it.Revoke(command.By, clock.Now()),
+            it => it.State.ToView(Id, secret: null, issuedBy: null),
+            cancellation
+        );
 
     public async Task<Outcome<KeyView>> RevokeWithSuccessors(Command command, CancellationToken cancellation)
     {
@@ -99,13 +101,13 @@ internal sealed class KeyGrain(
         };
         var issued = await GrainFactory
             .ApiKey(successor)
-            .IssueRotatedSuccessor(command.Step("successor"), request, key.First ?? Id, cancellation);
+            .IssueSuccessor(command.Step("successor"), request, key.First ?? Id, cancellation);
         if (!issued.Succeeded)
         {
             return issued;
         }
 
-        var outcome = await Record(
+        var outcome = await Execute(
             command,
             it => it.Rotate(command.By, Id, successor, overlap, clock.Now()),
             cancellation
@@ -120,15 +122,23 @@ internal sealed class KeyGrain(
         return outcome.Select(_ => issued.Value);
     }
 
-    public Task<Outcome<KeyView>> IssueSuccessor(Command command, KeyRequest request, CancellationToken cancellation) =>
-        IssueSuccessorKey(command, request, first: null, cancellation);
-
-    public Task<Outcome<KeyView>> IssueRotatedSuccessor(
+    public async Task<Outcome<KeyView>> IssueSuccessor(
         Command command,
         KeyRequest request,
-        KeyId first,
+        KeyId? first,
         CancellationToken cancellation
-    ) => IssueSuccessorKey(command, request, first, cancellation);
+    )
+    {
+        var secret = secrets.DeriveKeySecret(Id, command.Id);
+        var outcome = await Execute(
+            command,
+            it =>
+                it.Succeed(request, ApiKey.HashOf(secret), clock.Now(), first)
+                    .Writing(KeyLabels.InsertLabelStatement(Id, request)),
+            cancellation
+        );
+        return await ToIssuedKeyView(outcome, secret, command, cancellation);
+    }
 
     public async Task<Outcome<KeyView>> SignIn(
         Command command,
@@ -138,9 +148,7 @@ internal sealed class KeyGrain(
         CancellationToken cancellation
     )
     {
-        var link = Committed;
-        DeactivateSoonIfUnknown();
-
+        var link = (await Read(cancellation)).State;
         var role = await LoadPersonRole(link.Request, cancellation);
         if (link.Successor != session && link.SignIn(presented, session, role, clock.Now()).Refusal is { } refusal)
         {
@@ -156,6 +164,7 @@ internal sealed class KeyGrain(
                     Id = $"{command.Id}:session",
                 },
                 link.SessionRequestFor(device, clock.Now()),
+                first: null,
                 cancellation
             );
         if (!begun.Succeeded)
@@ -163,7 +172,7 @@ internal sealed class KeyGrain(
             return begun.Refusal;
         }
 
-        var outcome = await Record(command, it => it.SignIn(presented, session, role, clock.Now()), cancellation);
+        var outcome = await Execute(command, it => it.SignIn(presented, session, role, clock.Now()), cancellation);
         if (outcome is { Succeeded: false, Refusal.Kind: not RefusalKind.InProgress })
         {
             // A concurrent request used the same link first.
@@ -177,9 +186,7 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<SignInLinkTarget>> GetSignInLinkTarget(string presented, CancellationToken cancellation)
     {
-        var link = Committed;
-        DeactivateSoonIfUnknown();
-
+        var link = (await Read(cancellation)).State;
         var role = await LoadPersonRole(link.Request, cancellation);
         var found = link.LinkTarget(presented, role, clock.Now());
         if (!found.Succeeded)
@@ -222,20 +229,19 @@ internal sealed class KeyGrain(
                 cancellation
             ),
         };
-        var outcome = await Record(
+        return await Execute(
             command,
-            it => it.AddPasskey(command.By, request, passkey, clock.Now()),
-            ExtrasWithLabel(request),
+            it =>
+                it.AddPasskey(command.By, request, passkey, clock.Now())
+                    .Writing(KeyLabels.InsertLabelStatement(Id, request)),
+            it => it.State.ToView(Id, secret: null, command.By.Person),
             cancellation
         );
-        return outcome.Select(it => it.State.ToView(Id, null, command.By.Person));
     }
 
     public async Task<Outcome<string>> GetPasskey(CancellationToken cancellation)
     {
-        var key = Committed;
-        DeactivateSoonIfUnknown();
-
+        var key = (await Read(cancellation)).State;
         var role = await LoadPersonRole(key.Request, cancellation);
         return key.PublicKeyIfPasskeyValid(role, clock.Now());
     }
@@ -247,9 +253,7 @@ internal sealed class KeyGrain(
         CancellationToken cancellation
     )
     {
-        var key = Committed;
-        DeactivateSoonIfUnknown();
-
+        var key = (await Read(cancellation)).State;
         var role = await LoadPersonRole(key.Request, cancellation);
         if (key.PublicKeyIfPasskeyValid(role, clock.Now()).Refusal is { } refusal)
         {
@@ -259,14 +263,12 @@ internal sealed class KeyGrain(
         command = command with { By = new(key.Request!.Person, key.Request.Organisation, key.Request.Role, [], Id) };
         return await GrainFactory
             .ApiKey(session)
-            .IssueSuccessor(command, key.SessionRequestFor(device, clock.Now()), cancellation);
+            .IssueSuccessor(command, key.SessionRequestFor(device, clock.Now()), first: null, cancellation);
     }
 
     public async Task<Outcome<KeyView>> GetOwn(Caller by, CancellationToken cancellation)
     {
-        var key = Committed;
-        DeactivateSoonIfUnknown();
-
+        var key = (await Read(cancellation)).State;
         return key.Request is not null && by.Key == Id
             ? await WithLabel(key.ToView(Id, secret: null, issuedBy: null), cancellation)
             : KeyRefusals.NotFound;
@@ -274,9 +276,7 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<Caller>> Authenticate(string presented, CancellationToken cancellation)
     {
-        var key = Committed;
-        DeactivateSoonIfUnknown();
-
+        var key = (await Read(cancellation)).State;
         var access = await LoadPersonAccess(key.Request, cancellation);
         var outcome = key.Authenticate(Id, presented, access?.Role, clock.GetUtcNow());
         if (!outcome.Succeeded)
@@ -297,8 +297,7 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<Caller>> GetHolder(CancellationToken cancellation)
     {
-        var key = Committed;
-        DeactivateSoonIfUnknown();
+        var key = (await Read(cancellation)).State;
         var access = await LoadPersonAccess(key.Request, cancellation);
         return key.HolderAt(Id, access?.Role, clock.GetUtcNow());
     }
@@ -319,10 +318,11 @@ internal sealed class KeyGrain(
         request = request with { Generation = generation, Maker = KeyMakers.ForNewKey(request, command.By) };
         var context = await LoadContext(request, cancellation);
         var hash = ApiKey.HashOf(secret);
-        var outcome = await Record(
+        var outcome = await Execute(
             command,
-            it => it.Issue(command.By, request, hash, context, clock.Now()),
-            ExtrasWithLabel(request),
+            it =>
+                it.Issue(command.By, request, hash, context, clock.Now())
+                    .Writing(KeyLabels.InsertLabelStatement(Id, request)),
             cancellation
         );
         if (outcome.Succeeded && await RevokeReplacedLinks(command, request, cancellation) is { } refusal)
@@ -347,25 +347,6 @@ internal sealed class KeyGrain(
 
         return null;
     }
-
-    private async Task<Outcome<KeyView>> IssueSuccessorKey(
-        Command command,
-        KeyRequest request,
-        KeyId? first,
-        CancellationToken cancellation
-    )
-    {
-        var secret = secrets.DeriveKeySecret(Id, command.Id);
-        var outcome = await Record(
-            command,
-            it => it.Succeed(request, ApiKey.HashOf(secret), clock.Now(), first),
-            ExtrasWithLabel(request),
-            cancellation
-        );
-        return await ToIssuedKeyView(outcome, secret, command, cancellation);
-    }
-
-    private AppendExtras ExtrasWithLabel(KeyRequest request) => new([], [KeyLabels.InsertLabelStatement(Id, request)]);
 
     /// <summary>The new key. A repeated request returns it again, unless it has been revoked.</summary>
     private Task<Outcome<KeyView>> ToIssuedKeyView(
@@ -392,7 +373,9 @@ internal sealed class KeyGrain(
         (await LoadPersonAccess(request, cancellation))?.Role;
 
     private async ValueTask<PersonAccess?> LoadPersonAccess(KeyRequest? request, CancellationToken cancellation) =>
-        request?.Person is { } person ? await GrainFactory.Person(person).GetKeyAccess(Id, request, cancellation) : null;
+        request?.Person is { } person
+            ? await GrainFactory.Person(person).GetKeyAccess(Id, request, cancellation)
+            : null;
 
     private async Task<KeyContext> LoadContext(KeyRequest request, CancellationToken cancellation)
     {

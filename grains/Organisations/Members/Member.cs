@@ -49,7 +49,7 @@ internal sealed record Member
             Logo = Logos.ResolveLogo(sentProfile.Logo, Profile?.Logo),
         };
         var hasMunicipalityDates = profile.MunicipalityFrom is not null || profile.MunicipalityTo is not null;
-        return Profile switch
+        Decision<MemberEvent> decision = Profile switch
         {
             null when !by.IsOperator => MemberRefusals.NotTheOperator,
             not null when !by.MayLead(id) => MemberRefusals.NotALeader,
@@ -69,6 +69,7 @@ internal sealed record Member
             _ when RequiresNameUniquenessCheck(by, profile.Name) => Rename(id, profile),
             _ => new MemberChanged(profile),
         };
+        return decision.ErasingEarlierVersions();
     }
 
     /// <summary>
@@ -90,10 +91,9 @@ internal sealed record Member
 
     /// <summary>The transaction checks the name again, because somebody else can take it meanwhile.</summary>
     private static Decision<MemberEvent> Rename(OrganisationId id, MemberProfile profile) =>
-        new([new MemberChanged(profile)], Refusal: null)
-        {
-            Statements = [NetworkNames.RequireUnusedNameStatement(profile.Name, id)],
-        };
+        Decision
+            .Of<MemberEvent>(new MemberChanged(profile))
+            .Writing(NetworkNames.RequireUnusedNameStatement(profile.Name, id));
 
     private static bool IsMunicipalityNumber(string code) => code.Length == 4 && code.All(char.IsAsciiDigit);
 }

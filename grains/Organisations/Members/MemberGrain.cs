@@ -12,19 +12,21 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
 {
     private OrganisationId Id => new(IdText);
 
-    public async Task<Outcome<MemberView>> SaveProfile(Command command, MemberProfile profile, CancellationToken cancellation)
+    public async Task<Outcome<MemberView>> SaveProfile(
+        Command command,
+        MemberProfile profile,
+        CancellationToken cancellation
+    )
     {
         var context = await LoadContext(command.By, profile, cancellation);
-        var outcome = await RecordAndEraseEarlier(
-            command,
-            it => it.Put(command.By, Id, profile, context),
-            cancellation
-        );
-        return outcome.Select(ToView);
+        return await Execute(command, it => it.Put(command.By, Id, profile, context), ToView, cancellation);
     }
 
-    public async Task<Outcome<MemberView>> Get(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current ? ToView(current) : MemberRefusals.NotFound;
+    public async Task<Outcome<MemberView>> Get(CancellationToken cancellation)
+    {
+        var current = await Read(cancellation);
+        return Exists ? ToView(current) : MemberRefusals.NotFound;
+    }
 
     /// <summary>Wakes the grain that passes a new name on to the activities that show it.</summary>
     protected override void OnCommitted(Decision<MemberEvent> decision) =>

@@ -26,7 +26,12 @@ internal sealed record MembershipContext(
     bool IsOperator,
     OrganisationId? MemberIfClosedCentre = null,
     bool HasNoEditorOrLeader = false
-);
+)
+{
+    public NetworkId Network { get; init; }
+
+    public OrganisationId Member { get; init; }
+}
 
 /// <summary>The membership of one organisation in one network.</summary>
 internal sealed record Membership
@@ -114,12 +119,12 @@ internal sealed record Membership
         var joins = decision.Events.Any(it => it is MemberInvited or MembershipAgreed);
         return joins && context.MemberIfClosedCentre is { } closed
             ? ClosedCentres.CentresClosedRefusal(closed)
-            : decision;
+            : RequireRemainingCoordinator(context, decision);
     }
 
     /// <summary>Gives an active member another role.</summary>
     public Decision<MembershipEvent> ChangeRole(MembershipContext context, string role, DateOnly today) =>
-        ChangeRoleInviteOrAdmit(context, role, since: null, today)
+        RequireRemainingCoordinator(context, ChangeRoleInviteOrAdmit(context, role, since: null, today))
             .WithFallbackRefusal(State == MembershipState.Active ? null : MembershipRefusals.NotFound);
 
     /// <summary>
@@ -152,8 +157,9 @@ internal sealed record Membership
         };
 
     /// <summary>Either side ends the membership, the invitation or the application.</summary>
-    public Decision<MembershipEvent> Leave(MembershipContext context, DateOnly today) =>
-        State switch
+    public Decision<MembershipEvent> Leave(MembershipContext context, DateOnly today)
+    {
+        Decision<MembershipEvent> decision = State switch
         {
             _ when CheckNetworkAndMemberExist(context) is { } refusal => refusal,
             _ when !context.MayActForMember && !context.MayActForNetwork => MembershipRefusals.NotForTheMember,
@@ -164,6 +170,8 @@ internal sealed record Membership
             MembershipState.Invited when !context.MayActForNetwork => new MemberLeft(today) { IsDeclined = true },
             _ => new MemberLeft(today),
         };
+        return RequireRemainingCoordinator(context, decision);
+    }
 
     public Membership With(MembershipEvent change) =>
         change switch
@@ -233,6 +241,25 @@ internal sealed record Membership
 
     public MembershipView ToView(NetworkId network, OrganisationId member, long version) =>
         new(network, member, version, Role, State, Since, Until) { HasRecordedYes = HasRecordedYes };
+
+    /// <summary>
+    /// Refuses a decision that takes the network's last coordinator away, unless an operator makes it. Each membership
+    /// is a grain of its own, so only the transaction can know that another coordinator stays.
+    /// </summary>
+    private Decision<MembershipEvent> RequireRemainingCoordinator(
+        MembershipContext context,
+        Decision<MembershipEvent> decision
+    )
+    {
+        var after = decision.Events.Aggregate(this, (membership, change) => membership.With(change));
+        var stepsDown = IsCoordinator(this) && !IsCoordinator(after);
+        return stepsDown && !context.IsOperator
+            ? decision.Writing(MembershipRows.RequireOtherCoordinatorStatement(context.Network, context.Member))
+            : decision;
+
+        static bool IsCoordinator(Membership membership) =>
+            membership is { State: MembershipState.Active, Role: MembershipView.Coordinator };
+    }
 
     private Decision<MembershipEvent> ChangeRoleInviteOrAdmit(
         MembershipContext context,

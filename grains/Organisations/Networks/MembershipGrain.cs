@@ -15,23 +15,29 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
 
     private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
 
-    public Task<Outcome<MembershipView>> InviteOrganisation(Command command, string role, CancellationToken cancellation) =>
-        RecordAndView(command, (it, context) => it.Invite(context, role), cancellation);
+    public Task<Outcome<MembershipView>> InviteOrganisation(
+        Command command,
+        string role,
+        CancellationToken cancellation
+    ) => Execute(command, (it, context) => it.Invite(context, role), cancellation);
 
-    public Task<Outcome<MembershipView>> ApplyForMembership(Command command, string role, CancellationToken cancellation) =>
-        RecordAndView(command, (it, context) => it.Apply(context, role), cancellation);
+    public Task<Outcome<MembershipView>> ApplyForMembership(
+        Command command,
+        string role,
+        CancellationToken cancellation
+    ) => Execute(command, (it, context) => it.Apply(context, role), cancellation);
 
     public Task<Outcome<MembershipView>> Accept(Command command, DateOnly? since, CancellationToken cancellation) =>
-        RecordAndView(command, (it, context) => it.Accept(context, since, Today), cancellation);
+        Execute(command, (it, context) => it.Accept(context, since, Today), cancellation);
 
     public async Task<SyncedMember> Sync(Command command, string role, DateOnly? since, CancellationToken cancellation)
     {
         var context = await LoadContext(command.By, cancellation);
-        var outcome = await Record(
+        var outcome = await Execute(
             command,
-            it => RequireRemainingCoordinator(context, it, it.Sync(context, role, since, Today)),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
+            it => it.Sync(context, role, since, Today),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
         );
         var (result, after) = outcome switch
         {
@@ -49,18 +55,10 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     }
 
     public Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation) =>
-        RecordAndView(
-            command,
-            (it, context) => RequireRemainingCoordinator(context, it, it.Leave(context, Today)),
-            cancellation
-        );
+        Execute(command, (it, context) => it.Leave(context, Today), cancellation);
 
     public Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation) =>
-        RecordAndView(
-            command,
-            (it, context) => RequireRemainingCoordinator(context, it, it.ChangeRole(context, role, Today)),
-            cancellation
-        );
+        Execute(command, (it, context) => it.ChangeRole(context, role, Today), cancellation);
 
     public async Task<Outcome<MembershipView>> RecordConsent(
         Command command,
@@ -69,48 +67,26 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     )
     {
         var unattended = await GrainFactory.UpdateQueries.ListCentresWithoutStaff([Member], cancellation);
-        return await RecordAndView(
+        return await Execute(
             command,
             (it, context) => it.RecordYes(context with { HasNoEditorOrLeader = !unattended.IsEmpty }, yes),
             cancellation
         );
     }
 
-    /// <summary>
-    /// Refuses a decision that takes the network's last coordinator away, unless an operator makes it. Each membership
-    /// is a grain of its own, so only the transaction can know that another coordinator stays.
-    /// </summary>
-    private Decision<MembershipEvent> RequireRemainingCoordinator(
-        MembershipContext context,
-        Membership before,
-        Decision<MembershipEvent> decision
-    )
-    {
-        var after = decision.Events.Aggregate(before, (membership, change) => membership.With(change));
-        var stepsDown = IsCoordinator(before) && !IsCoordinator(after);
-        if (!stepsDown || context.IsOperator)
-        {
-            return decision;
-        }
-
-        return decision with
-        {
-            Statements = [MembershipRows.RequireOtherCoordinatorStatement(Network, Member)],
-        };
-
-        static bool IsCoordinator(Membership membership) =>
-            membership is { State: MembershipState.Active, Role: MembershipView.Coordinator };
-    }
-
-    private async Task<Outcome<MembershipView>> RecordAndView(
+    private async Task<Outcome<MembershipView>> Execute(
         Command command,
         Func<Membership, MembershipContext, Decision<MembershipEvent>> decide,
         CancellationToken cancellation
     )
     {
         var context = await LoadContext(command.By, cancellation);
-        var outcome = await Record(command, it => decide(it, context), cancellation);
-        return outcome.Select(it => it.State.ToView(Network, Member, it.Version));
+        return await Execute(
+            command,
+            it => decide(it, context),
+            it => it.State.ToView(Network, Member, it.Version),
+            cancellation
+        );
     }
 
     /// <summary>
@@ -149,6 +125,10 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
             MayActForMember: by.MayLead(Member),
             IsOperator: by.IsOperator,
             MemberIfClosedCentre: closed.IsEmpty ? null : Member
-        );
+        )
+        {
+            Network = Network,
+            Member = Member,
+        };
     }
 }

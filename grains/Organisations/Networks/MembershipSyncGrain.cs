@@ -9,12 +9,12 @@ namespace NetworkBackend.Networks;
 /// </summary>
 [GrainType("membership-sync")]
 internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> journal, TimeProvider clock)
-    : Grain,
+    : EventSourcedGrain<MembershipSync, SyncEvent>(journal),
         IMembershipSyncGrain
 {
     private const int MaxConcurrentCalls = 16;
 
-    private NetworkId Network => new(GrainAccess.IdOf(this.GetPrimaryKeyString()).Split('/')[0]);
+    private NetworkId Network => new(IdText.Split('/')[0]);
 
     public async Task<Outcome<ImmutableArray<SyncedMember>>> SyncMembers(
         Command command,
@@ -24,10 +24,9 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
     {
         DeactivateOnIdle(); // a list is seldom requested again after its retries
         var context = await LoadContext(command.By, entries, cancellation);
-        var begun = await journal.Record(
+        var begun = await Execute(
             command,
             it => it.Begin(context, entries, Oslo.DayOf(clock.GetUtcNow())),
-            CommandOptions.None,
             cancellation
         );
         if (!begun.Succeeded)
@@ -35,15 +34,14 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
             return begun.Refusal;
         }
 
-        var results = journal.LastCommit.State.Results ?? await ApplyToMemberships(command, entries, cancellation);
+        var results = Committed.Results ?? await ApplyToMemberships(command, entries, cancellation);
         if (results.Any(it => it.Code == CommonRefusals.InProgress.Code))
         {
             return CommonRefusals.InProgress; // another activation is applying the list
         }
 
         Command finish = new(command.By, $"{command.Id}/finish", command.Fingerprint);
-        var finished = await journal.Record(finish, it => it.Finish(results), CommandOptions.None, cancellation);
-        return finished.Select(it => it.State.Results!.Value);
+        return await Execute(finish, it => it.Finish(results), it => it.State.Results!.Value, cancellation);
     }
 
     /// <summary>

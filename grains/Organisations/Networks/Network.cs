@@ -58,13 +58,10 @@ internal sealed record Network
         if (by is { Role: Role.Leader, Organisation: { } caller } && IsRenamedBy(profile))
         {
             // The transaction checks the name again, because somebody else can take it meanwhile.
-            return decision with
-            {
-                Statements = [NetworkNames.RequireUnusedNameStatement(profile.Name, id, caller)],
-            };
+            decision = decision.Writing(NetworkNames.RequireUnusedNameStatement(profile.Name, id, caller));
         }
 
-        return decision;
+        return decision.ErasingEarlierVersions();
     }
 
     public Network With(NetworkEvent change) =>

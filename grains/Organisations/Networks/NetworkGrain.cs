@@ -14,24 +14,30 @@ internal sealed class NetworkGrain(IJournal<Network, NetworkEvent> journal, Netw
 {
     private NetworkId Id => new(IdText);
 
-    public async Task<Outcome<NetworkView>> SaveProfile(Command command, NetworkProfile profile, CancellationToken cancellation)
+    public async Task<Outcome<NetworkView>> SaveProfile(
+        Command command,
+        NetworkProfile profile,
+        CancellationToken cancellation
+    )
     {
         var context = await LoadContext(command.By, profile, cancellation);
-        var outcome = await RecordAndEraseEarlier(
+        return await Execute(
             command,
             it => it.Put(command.By, Id, profile, context),
-            cancellation
+            ToView,
+            cancellation,
+            CommandOptions.WaitsForOutbox
         );
-        await DispatchOutbox(cancellation);
-        return outcome.Select(ToView);
     }
 
-    public async Task<Outcome<NetworkView>> Get(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current ? ToView(current) : NetworkRefusals.NotFound;
+    public async Task<Outcome<NetworkView>> Get(CancellationToken cancellation)
+    {
+        var current = await Read(cancellation);
+        return Exists ? ToView(current) : NetworkRefusals.NotFound;
+    }
 
     /// <summary>A network sends one message, when it is founded, so the message's content is not read.</summary>
-    public override Task<bool> DispatchOutbox(CancellationToken cancellation) =>
-        Outbox.DispatchAll((_, _) => MakeFounderCoordinator(), cancellation);
+    protected override Task Deliver(long version, string message) => MakeFounderCoordinator();
 
     private async Task<NetworkContext> LoadContext(Caller by, NetworkProfile profile, CancellationToken cancellation)
     {

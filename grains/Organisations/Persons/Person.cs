@@ -181,7 +181,9 @@ internal sealed record Person
             _ when correction is { Name: null, Email: null } => Decision.AlreadySo,
             _ when PersonDetailsFields.All.Check(new PersonDetails(correction.Name ?? "", correction.Email))
                     is { } tooLong => tooLong,
-            _ => new PersonCorrected(),
+            _ => Decision
+                .Of<PersonEvent>(new PersonCorrected())
+                .Writing(PersonDetailsRows.CorrectStatements(id, correction)),
         };
 
     /// <summary>
@@ -223,6 +225,36 @@ internal sealed record Person
             _ => new AuthorityRevoked(organisation),
         };
 
+    /// <summary>Revokes a role, and erases what the person kept for that organisation.</summary>
+    public Decision<PersonEvent> Leave(Caller by, StaffAccount account, bool keepsLeader)
+    {
+        var revoked = RevokeRole(by, account.Organisation).Writing(PersonDetailsRows.EraseStatements(account));
+        return RequireRemainingLeader(by, account.Person, revoked, keepsLeader);
+    }
+
+    /// <summary>Refuses a decision that takes an organisation's last leader away, unless an operator makes it.</summary>
+    /// <param name="keepsLeader">True to refuse an operator too.</param>
+    public Decision<PersonEvent> RequireRemainingLeader(
+        Caller by,
+        PersonId id,
+        Decision<PersonEvent> decision,
+        bool keepsLeader
+    )
+    {
+        if (by.IsOperator && !keepsLeader)
+        {
+            return decision;
+        }
+
+        var after = decision.Events.Aggregate(this, (person, change) => person.With(change));
+        var lostLeaderships = Authorities.Where(it =>
+            it.Role == Role.Leader && after.RoleFor(it.Organisation) != Role.Leader
+        );
+        return decision.Writing(
+            lostLeaderships.Select(it => PersonDetailsRows.RequireOtherLeaderStatement(id, it.Organisation))
+        );
+    }
+
     /// <summary>
     /// Links an issuer's identity. Requires the person's own API key, which proves that the token is theirs. For people
     /// who act for several organisations, only an operator does it: a leader of one could have made the key. An issuer
@@ -255,14 +287,17 @@ internal sealed record Person
             _ => new IdentityLinked(issuer, now, by.Key),
         };
 
-    public Decision<PersonEvent> UnlinkIdentity(Caller by, PersonId id, string issuer, bool operates) =>
-        CheckVisible(by, id, operates) switch
+    public Decision<PersonEvent> UnlinkIdentity(Caller by, PersonId id, string issuer, bool operates)
+    {
+        Decision<PersonEvent> decision = CheckVisible(by, id, operates) switch
         {
             { } refusal => refusal,
             _ when !by.IsOperator && HasOtherRoleOrOperatorKey(by.Organisation, operates) => PersonRefusals.NotOneself,
             _ when !HasIdentity(issuer) => Decision.AlreadySo,
             _ => new IdentityUnlinked(issuer),
         };
+        return decision.Writing(PersonDetailsRows.UnlinkStatement(id, issuer));
+    }
 
     public Decision<PersonEvent> ConfirmSignInAddress(
         Caller by,
@@ -356,14 +391,17 @@ internal sealed record Person
     /// <summary>
     /// Also for leaders of the organisation that registered the person, if the person acts for no organisation.
     /// </summary>
-    public Decision<PersonEvent> Erase(Caller by, PersonId id, bool operates) =>
-        CheckVisible(by, id, operates) switch
+    public Decision<PersonEvent> Erase(Caller by, PersonId id, bool operates)
+    {
+        Decision<PersonEvent> decision = CheckVisible(by, id, operates) switch
         {
             { } refusal => refusal,
             _ when !IsSelfOrOperator(by, id, operates) && !Authorities.IsEmpty => PersonRefusals.NotOneself,
             _ when IsErased => Decision.AlreadySo,
             _ => new PersonErased(),
         };
+        return RequireRemainingLeader(by, id, decision, keepsLeader: false);
+    }
 
     /// <summary>Refuses an export of the data unless <see cref="IsSelfOrOperator"/> holds.</summary>
     public Refusal? CheckMayExportPersonalData(Caller by, PersonId id, bool operates) =>

@@ -1,6 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Keys;
-using NetworkBackend.Notifications;
 using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Persons;
@@ -20,7 +19,12 @@ internal sealed class PersonGrain(
     private PersonId Id => new(IdText);
 
     public Task<Outcome<PersonView>> Register(Command command, PersonDetails details, CancellationToken cancellation) =>
-        Register(command, details, it => it.Register(command.By, details), cancellation);
+        Execute(
+            command,
+            it => it.Register(command.By, details).Writing(PersonDetailsRows.InsertStatement(Id, details)),
+            LoadView,
+            cancellation
+        );
 
     public async Task<Outcome<PersonView>> RegisterWithRole(
         Command command,
@@ -30,10 +34,12 @@ internal sealed class PersonGrain(
     )
     {
         GrantContext context = new(await GrainFactory.OrganisationExists(authority.Organisation, cancellation));
-        return await Register(
+        return await Execute(
             command,
-            details,
-            it => it.RegisterWithRole(command.By, details, authority, context),
+            it =>
+                it.RegisterWithRole(command.By, details, authority, context)
+                    .Writing(PersonDetailsRows.InsertStatement(Id, details)),
+            LoadView,
             cancellation
         );
     }
@@ -44,26 +50,13 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        ImmutableArray<Statement> personal = [];
-        if (correction.Name is { } name)
-        {
-            personal = personal.Add(Statement.OfErasure($"UPDATE person SET name = {name} WHERE id = {Id.Value}"));
-        }
-
-        if (correction.Email is not null)
-        {
-            var email = correction.Email.Length == 0 ? null : correction.Email;
-            personal = personal.Add(Statement.OfErasure($"UPDATE person SET email = {email} WHERE id = {Id.Value}"));
-        }
-
         var operates = await HasOperatorKey(command.By, cancellation);
-        var outcome = await Record(
+        return await Execute(
             command,
             it => it.CorrectDetails(command.By, Id, correction, operates),
-            new AppendExtras([], personal),
+            LoadView,
             cancellation
         );
-        return await LoadView(outcome, command.By, cancellation);
     }
 
     public Task<Outcome<PersonView>> GrantRole(
@@ -91,15 +84,19 @@ internal sealed class PersonGrain(
 
     public async Task<Outcome<PersonView>> Get(Caller by, CancellationToken cancellation)
     {
-        DeactivateSoonIfUnknown();
-
+        var current = await Read(cancellation);
         var operates = await HasOperatorKey(by, cancellation);
-        return Committed.CheckVisible(by, Id, operates) is { } refusal
+        return current.State.CheckVisible(by, Id, operates) is { } refusal
             ? refusal
-            : await LoadView(Journal.LastCommit, by, cancellation);
+            : await LoadView(current, by, cancellation);
     }
 
-    public async Task<Outcome<PersonExport>> GetDataExport(Caller by, long before, int limit, CancellationToken cancellation)
+    public async Task<Outcome<PersonExport>> GetDataExport(
+        Caller by,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var operates = await HasOperatorKey(by, cancellation);
         var durable = Journal.LastCommit;
@@ -136,28 +133,15 @@ internal sealed class PersonGrain(
 
     public async Task<Outcome<PersonView>> Erase(Command command, CancellationToken cancellation)
     {
-        // The registration's fingerprint was derived from the name and e-mail address, so it is erased too.
-        ImmutableArray<Statement> personal =
-        [
-            Statement.OfErasure($"UPDATE person SET name = NULL, email = NULL WHERE id = {Id.Value}"),
-            Statement.OfErasure(
-                $"UPDATE command SET fingerprint = '' WHERE stream = {Journal.Stream} AND id <> {command.Id}"
-            ),
-            Statement.OfErasure($"DELETE FROM identity WHERE person = {Id.Value}"),
-            Statement.OfErasure($"DELETE FROM attention WHERE person = {Id.Value}"),
-            SignInAddressRows.EraseForPersonStatement(Id),
-            UnsavedTextGrain.EraseForPersonStatement(Id),
-            .. KeyLabels.EraseForPersonStatements(Id),
-            .. PersonRegistrations.EraseStatements(Id),
-        ];
         var operates = await HasOperatorKey(command.By, cancellation);
-        var outcome = await Record(
+        return await Execute(
             command,
-            it => RequireRemainingLeader(command.By, it, it.Erase(command.By, Id, operates), keepsLeader: false),
-            new AppendExtras([], personal),
+            it =>
+                it.Erase(command.By, Id, operates)
+                    .Writing(PersonDetailsRows.EraseStatements(Id, Journal.Stream, command.Id)),
+            LoadView,
             cancellation
         );
-        return await LoadView(outcome, command.By, cancellation);
     }
 
     public async Task<Outcome<PersonView>> LinkIdentity(
@@ -179,13 +163,12 @@ internal sealed class PersonGrain(
             _ => [],
         };
         var operates = await KeyQueries.HasOperatorKey(readModel, Id, clock.GetUtcNow(), cancellation); // an operator needs to know it, too
-        var outcome = await Record(
+        return await Execute(
             command,
-            it => it.LinkIdentity(command.By, Id, issuer, linked, operates, clock.Now()),
-            new AppendExtras([], link),
+            it => it.LinkIdentity(command.By, Id, issuer, linked, operates, clock.Now()).Writing(link),
+            LoadView,
             cancellation
         );
-        return await LoadView(outcome, command.By, cancellation);
     }
 
     public async Task<Outcome<PersonView>> UnlinkIdentity(
@@ -194,40 +177,26 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        var unlink = Statement.OfErasure($"DELETE FROM identity WHERE person = {Id.Value} AND issuer = {issuer}");
         var operates = await HasOperatorKey(command.By, cancellation);
-        var outcome = await Record(
+        return await Execute(
             command,
             it => it.UnlinkIdentity(command.By, Id, issuer, operates),
-            new AppendExtras([], [unlink]),
+            LoadView,
             cancellation
         );
-        return await LoadView(outcome, command.By, cancellation);
     }
 
-    public async Task<Outcome<PersonView>> ConfirmSignInAddress(
+    public Task<Outcome<PersonView>> ConfirmSignInAddress(
         Command command,
         SignInAddressId address,
         CancellationToken cancellation
-    )
-    {
-        var outcome = await Record(
-            command,
-            it => it.ConfirmSignInAddress(command.By, Id, address, clock.Now()),
-            cancellation
-        );
-        return await LoadView(outcome, command.By, cancellation);
-    }
+    ) => Execute(command, it => it.ConfirmSignInAddress(command.By, Id, address, clock.Now()), LoadView, cancellation);
 
-    public async Task<Outcome<PersonView>> RevokeSignInAddress(
+    public Task<Outcome<PersonView>> RevokeSignInAddress(
         Command command,
         OrganisationId organisation,
         CancellationToken cancellation
-    )
-    {
-        var outcome = await Record(command, it => it.RevokeSignInAddress(command.By, Id, organisation), cancellation);
-        return await LoadView(outcome, command.By, cancellation);
-    }
+    ) => Execute(command, it => it.RevokeSignInAddress(command.By, Id, organisation), LoadView, cancellation);
 
     public async Task<Refusal?> RevokeCredentials(
         Command command,
@@ -237,7 +206,7 @@ internal sealed class PersonGrain(
     {
         StaffAccount account = new(Id, organisation);
         var issuers = await identities.IssuersLostByUnlinking(account, cancellation);
-        var outcome = await Record(command, it => it.SignOutEverywhere(command.By, account, issuers), cancellation);
+        var outcome = await Execute(command, it => it.SignOutEverywhere(command.By, account, issuers), cancellation);
         return outcome.Refusal;
     }
 
@@ -253,31 +222,8 @@ internal sealed class PersonGrain(
     public Task<PersonAccess> GetKeyAccess(KeyId key, KeyRequest request, CancellationToken cancellation) =>
         Task.FromResult(Committed.AccessWithKey(key, request, mailSignIn));
 
-    public Task<bool> IsRegistered(CancellationToken cancellation)
-    {
-        DeactivateSoonIfUnknown();
-
-        return Task.FromResult(Committed is { IsRegistered: true, IsErased: false });
-    }
-
-    private async Task<Outcome<PersonView>> Register(
-        Command command,
-        PersonDetails details,
-        Func<Person, Decision<PersonEvent>> decide,
-        CancellationToken cancellation
-    )
-    {
-        var personal = Statement.Of(
-            $"""
-            INSERT INTO person (id, name, email) VALUES ({Id.Value}, {details.Name}, {details.Email}) ON CONFLICT (id) DO NOTHING
-            """
-        );
-        return await LoadView(
-            await Record(command, decide, new AppendExtras([], [personal]), cancellation),
-            command.By,
-            cancellation
-        );
-    }
+    public async Task<bool> IsRegistered(CancellationToken cancellation) =>
+        await Read(cancellation) is { State: { IsRegistered: true, IsErased: false } };
 
     private async Task<Outcome<PersonView>> Grant(
         Command command,
@@ -291,72 +237,26 @@ internal sealed class PersonGrain(
             await GrainFactory.OrganisationExists(organisation, cancellation),
             await HasOperatorKey(command.By, cancellation)
         );
-        var outcome = await Record(
-            command,
-            it =>
-                RequireRemainingLeader(
-                    command.By,
-                    it,
-                    it.GrantRole(command.By, organisation, role, context),
-                    keepsLeader
-                ),
-            cancellation
-        );
-        return await LoadView(outcome, command.By, cancellation);
+        return await Execute(command, Decide, LoadView, cancellation);
+
+        Decision<PersonEvent> Decide(Person person)
+        {
+            var granted = person.GrantRole(command.By, organisation, role, context);
+            return person.RequireRemainingLeader(command.By, Id, granted, keepsLeader);
+        }
     }
 
-    private async Task<Outcome<PersonView>> Revoke(
+    private Task<Outcome<PersonView>> Revoke(
         Command command,
         OrganisationId organisation,
         bool keepsLeader,
         CancellationToken cancellation
-    )
-    {
-        Statement[] erasures =
-        [
-            NotificationSettingsGrain.ErasePersonStatement(Id, organisation),
-            SignInAddressRows.EraseForPersonStatement(Id, organisation),
-            UnsavedTextGrain.EraseForPersonStatement(Id, organisation),
-        ];
-        AppendExtras extras = new([], [.. erasures]);
-        var outcome = await Record(
+    ) =>
+        Execute(
             command,
-            it => RequireRemainingLeader(command.By, it, it.RevokeRole(command.By, organisation), keepsLeader),
-            extras,
+            it => it.Leave(command.By, new StaffAccount(Id, organisation), keepsLeader),
+            LoadView,
             cancellation
-        );
-        return await LoadView(outcome, command.By, cancellation);
-    }
-
-    /// <summary>Refuses a decision that takes an organisation's last leader away, unless an operator makes it.</summary>
-    /// <param name="keepsLeader">True to refuse an operator too.</param>
-    private Decision<PersonEvent> RequireRemainingLeader(
-        Caller by,
-        Person before,
-        Decision<PersonEvent> decision,
-        bool keepsLeader
-    )
-    {
-        if (by.IsOperator && !keepsLeader)
-        {
-            return decision;
-        }
-
-        var after = decision.Events.Aggregate(before, (person, change) => person.With(change));
-        ImmutableArray<Statement> rules =
-        [
-            .. from authority in before.Authorities
-            where authority.Role == Role.Leader && after.RoleFor(authority.Organisation) != Role.Leader
-            select RequireOtherLeaderStatement(authority.Organisation),
-        ];
-        return rules.IsEmpty ? decision : decision with { Statements = rules };
-    }
-
-    /// <summary>Each leader is a grain of their own, so only the transaction can know that another one stays.</summary>
-    private Statement RequireOtherLeaderStatement(OrganisationId organisation) =>
-        Statement.Of(
-            $"UPDATE authority_row SET role = role WHERE organisation = {organisation.Value} AND role = 'leader' AND person <> {Id.Value}",
-            "staff.last_leader"
         );
 
     /// <summary>
@@ -364,12 +264,6 @@ internal sealed class PersonGrain(
     /// </summary>
     private async ValueTask<bool> HasOperatorKey(Caller by, CancellationToken cancellation) =>
         !by.IsOperator && await KeyQueries.HasOperatorKey(readModel, Id, clock.GetUtcNow(), cancellation);
-
-    private Task<Outcome<PersonView>> LoadView(
-        Outcome<Versioned<Person>> outcome,
-        Caller by,
-        CancellationToken cancellation
-    ) => outcome.Then(it => LoadView(it, by, cancellation));
 
     /// <summary>What the caller may see: a leader does not learn where else a colleague has a role.</summary>
     private async Task<PersonView> LoadView(Versioned<Person> current, Caller by, CancellationToken cancellation)

@@ -192,7 +192,9 @@ internal static class ListRequests
             it.FeedQueries.GetPage(new(FeedId.All, Selection.All, null, PageSize) { WithoutActivities = true }, none)
         ),
         (typeof(IFeedQueries), "a page far back", it => it.FeedQueries.ListEntries(FeedId.All, 500, PageSize, none)),
-        (typeof(ISyndicationQueries), "a document", it => it.SyndicationQueries.GetSubscriptionDocument(FeedId.All, PageSize, none)),
+        (typeof(ISyndicationQueries), "a document", it =>
+            it.SyndicationQueries.GetSubscriptionDocument(FeedId.All, PageSize, none)
+        ),
         (typeof(ISyndicationQueries), "an archive", it => it.SyndicationQueries.GetArchive(FeedId.All, 1, none)),
         (typeof(ISyndicationQueries), "a page far back", it =>
             it.SyndicationQueries.GetPage(new(FeedId.All, Selection.All, new(500), PageSize), FeedExtras.None, none)
@@ -229,16 +231,34 @@ internal static class ListRequests
             it.NetworkQueries.GetMembership(Caller.System, new("net-1"), new("nobody"), none)
         ),
         (typeof(INetworkQueries), "members who are invited", it =>
-            it.NetworkQueries.ListMembershipsOfNetwork(new("net-1"), new(MembershipState.Invited, null), null, PageSize, none)
+            it.NetworkQueries.ListMembershipsOfNetwork(
+                new("net-1"),
+                new(MembershipState.Invited, null),
+                null,
+                PageSize,
+                none
+            )
         ),
         (typeof(INetworkQueries), "members who are active, far on", it =>
-            it.NetworkQueries.ListMembershipsOfNetwork(new("net-1"), new(MembershipState.Active, null), "o1500", PageSize, none)
+            it.NetworkQueries.ListMembershipsOfNetwork(
+                new("net-1"),
+                new(MembershipState.Active, null),
+                "o1500",
+                PageSize,
+                none
+            )
         ),
         (typeof(INetworkQueries), "members of no such role", it =>
             it.NetworkQueries.ListMembershipsOfNetwork(new("net-1"), new(null, "supporter"), null, PageSize, none)
         ),
         (typeof(INetworkQueries), "members of both", it =>
-            it.NetworkQueries.ListMembershipsOfNetwork(new("net-1"), new(MembershipState.Invited, "coordinator"), null, PageSize, none)
+            it.NetworkQueries.ListMembershipsOfNetwork(
+                new("net-1"),
+                new(MembershipState.Invited, "coordinator"),
+                null,
+                PageSize,
+                none
+            )
         ),
         (typeof(INetworkQueries), "who took part", it =>
             it.NetworkQueries.ListParticipants(new("net-1"), null, PageSize, none)
@@ -284,7 +304,9 @@ internal static class ListRequests
         (typeof(ISourceQueries), "of a centre, far on", it =>
             it.SourceQueries.List(reader, Owner, "src-00001500", PageSize, none)
         ),
-        (typeof(INewsImportQueries), "proposals", it => it.NewsImportQueries.ListMergeProposals(reader, Owner, 0, PageSize, none)),
+        (typeof(INewsImportQueries), "proposals", it =>
+            it.NewsImportQueries.ListMergeProposals(reader, Owner, 0, PageSize, none)
+        ),
         (typeof(INewsImportQueries), "proposals, far on", it =>
             it.NewsImportQueries.ListMergeProposals(reader, Owner, 1500, PageSize, none)
         ),
@@ -294,7 +316,9 @@ internal static class ListRequests
         (typeof(ISiteSearchQueries), "near a town", it =>
             it.SiteSearchQueries.GetResults(new("tur hamar", Place: null, Noon), none)
         ),
-        (typeof(IPersonQueries), "staff", it => it.PersonQueries.ListStaff(reader, Owner, "per-00000100", PageSize, none)),
+        (typeof(IPersonQueries), "staff", it =>
+            it.PersonQueries.ListStaff(reader, Owner, "per-00000100", PageSize, none)
+        ),
         (typeof(IWebhookQueries), "all, far on", it =>
             it.WebhookQueries.List(Caller.System, null, "w1500", PageSize, none)
         ),
@@ -423,7 +447,10 @@ internal static class ListRequests
         string what,
         ComparisonFilter filter,
         ActivityCursor? before = null
-    ) => (typeof(IEvaluationQueries), what, it => it.EvaluationQueries.ListResultsForQuestion(filter, before, PageSize, none));
+    ) =>
+        (typeof(IEvaluationQueries), what, it =>
+            it.EvaluationQueries.ListResultsForQuestion(filter, before, PageSize, none)
+        );
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) Attendance(
         string what,

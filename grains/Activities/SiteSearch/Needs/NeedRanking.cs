@@ -1,7 +1,6 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
 using NetworkBackend.Search;
-using NetworkBackend.Selections;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.SiteSearch;

@@ -201,8 +201,8 @@ public class KeepingAFormerLeadersKey(RunningGateway gateway) : IAsyncLifetime
         Command rotating = new(new Caller(Person: null, centre, Role.Editor, [], first), $"rotate-{first}", "");
 
         // These two store the request as it is. The rotation then finds its successor issued.
-        var old = await grains.ApiKey(first).IssueSuccessor(issuing, request, default);
-        var rotated = await grains.ApiKey(second).IssueRotatedSuccessor(rotating.Step("successor"), request, first, default);
+        var old = await grains.ApiKey(first).IssueSuccessor(issuing, request, first: null, default);
+        var rotated = await grains.ApiKey(second).IssueSuccessor(rotating.Step("successor"), request, first, default);
         await grains.ApiKey(first).Rotate(rotating, second, TimeSpan.FromHours(1), default).Succeeds();
         await RemoveLeader();
 

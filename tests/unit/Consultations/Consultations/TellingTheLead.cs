@@ -88,8 +88,7 @@ public class TellingTheLead
         Assert.Equal([1, 1, 3], new[] { first, second, third }.Select(NumberOfNotice));
 
         static int NumberOfNotice(JointResponse response) =>
-            StepsOf(Varres, asked with { Response = response }).Single(it => it.Type == TaskTypes.Decided).Change
-            ?? 0;
+            StepsOf(Varres, asked with { Response = response }).Single(it => it.Type == TaskTypes.Decided).Change ?? 0;
     }
 
     [Theory, InlineData(1, 0), InlineData(2, 1)]
