@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.StaffTasks;
@@ -293,30 +292,6 @@ internal sealed partial record Activity
                 : [],
         };
     }
-
-    /// <summary>Records a message to the participants. Each one is new, also with the same text.</summary>
-    /// <param name="written">The message before it was normalised, to whose text the limit applies.</param>
-    public Decision<ActivityEvent> SendMessageToParticipants(
-        Caller by,
-        string text,
-        string textHash,
-        DateTimeOffset now,
-        ParticipantMessage? written = null,
-        ImmutableArray<RegistrationId>? toCall = null
-    ) =>
-        CheckIsOrganiser(by) switch
-        {
-            { } refusal => refusal,
-            _ when !IsPublic => ActivityRefusals.NotConfirmed,
-            _ when string.IsNullOrWhiteSpace(text) => ActivityRefusals.NoMessage,
-            _ when CommandTextFields.Message.Check(written?.Text ?? text) is { } tooLong => tooLong,
-            _ => new ActivityMessageSent(textHash, now)
-            {
-                ToCall = toCall is [] ? null : toCall,
-                IsOnOwnPages = true,
-                IsForLaterParticipants = written?.Audience == MessageAudience.CurrentAndLater,
-            },
-        };
 
     /// <summary>Records that an organiser sees a seat link, each time.</summary>
     public Decision<ActivityEvent> RecordSeatLinkShown(Caller by, RegistrationId id) =>

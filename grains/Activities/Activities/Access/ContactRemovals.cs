@@ -52,8 +52,8 @@ internal static class ContactRemovals
         var tasks = notifiedIds.Select(it =>
             RemovalRows.StaffTaskStatement(it, RestoreTaskTypes.Contacts, context.Stream, removal.AffectedIdsOrDates)
         );
-        Decision<ActivityEvent> replaced = new PrivateLinkReplaced(seat.Id, context.Now);
-        return replaced with { Statements = [statement with { IsErasure = true }, .. tasks] };
+        var replaced = Decision.Of<ActivityEvent>(new PrivateLinkReplaced(seat.Id, context.Now));
+        return replaced.Writing([statement with { IsErasure = true }, .. tasks]);
     }
 
     /// <summary>A link with a new salt begins to work when it is next given to somebody.</summary>

@@ -62,6 +62,10 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
     public Refusal? RegisterByNameRefusal =>
         SeeNamesRefusal ?? (activity.IsCoOrganiser(by) ? null : OrganiserActionRefusal);
 
+    /// <summary>The messages that were sent while the caller's centre was an organiser.</summary>
+    public ImmutableArray<SentMessage> ReadableSentMessages =>
+        CanReadParticipants && SeeNamesRefusal is null ? [.. activity.Messages.All.Where(IsReaderOf)] : [];
+
     /// <summary>True for editors of the organisers, unless their key's scopes hide participants.</summary>
     public static bool CanReadParticipantsOf(Caller by, IEnumerable<OrganisationId> organisers) =>
         by.MayReadRegistrations() && organisers.Any(by.MayEditFor);
@@ -132,6 +136,8 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
             Details = sentDetails,
             Organisation = by.MayReadRegistrations() ? view.Organisation : null,
         };
+
+    private bool IsReaderOf(SentMessage message) => message.Readers.Any(by.MayEditFor);
 
     private bool IsCoOrganiserThatSentParticipant(CallerRelationToRegistration relation) =>
         relation.IsSentByCaller && activity.IsCoOrganiser(by);

@@ -55,7 +55,7 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
             ActivityAction.AddParticipant => new ParticipantAccess(activity, By).RegisterByNameRefusal is null
                 && activity.CheckSignUpIsOpen(By, now) is null
                 && ClosedOrganisers.CheckTakesParticipants(activity, IsOwnerClosed, now) is null,
-            ActivityAction.SendMessage => activity.SendMessageToParticipants(By, AnyText, AnyText, now).Refusal is null,
+            ActivityAction.SendMessage => activity.SendMessageToParticipants(By, AnyText, now).Refusal is null,
             ActivityAction.MakeDoorLink => activity.MakeDoorLink(By, AnyText, now).Refusal is null,
             ActivityAction.Report => CanPublishReport(),
             ActivityAction.Copy => CanCopy(),

@@ -5,35 +5,35 @@ namespace NetworkBackend.Activities;
 /// <summary>Attendance, check-in at the door, and certificates.</summary>
 internal sealed partial class ActivityGrain : IActivityAttendance
 {
-    public async Task<Outcome<RegistrationView>> RecordAttendance(
+    public Task<Outcome<RegistrationView>> RecordAttendance(
         Command command,
         AttendanceMark mark,
         CancellationToken cancellation
-    )
-    {
-        var outcome = await Record(
+    ) =>
+        Execute(
             command,
             it => it.RecordAttendance(command.By, mark.Id, Clock.Now(), mark.Day),
+            it => it.ToView(mark.Id),
             cancellation
         );
-        return outcome.Select(it => it.ToView(mark.Id));
-    }
 
-    public async Task<Outcome<RegistrationView>> RevertAttendance(
+    public Task<Outcome<RegistrationView>> RevertAttendance(
         Command command,
         AttendanceMark mark,
         CancellationToken cancellation
-    )
-    {
-        var outcome = await Record(command, it => it.TakeBackAttendance(command.By, mark.Id, mark.Day), cancellation);
-        return outcome.Select(it => it.ToView(mark.Id));
-    }
+    ) =>
+        Execute(
+            command,
+            it => it.TakeBackAttendance(command.By, mark.Id, mark.Day),
+            it => it.ToView(mark.Id),
+            cancellation
+        );
 
     public Task<Outcome<CheckInLink>> CreateCheckInLink(Command command, CancellationToken cancellation) =>
-        GetOrCreateParticipants().CheckIn.CreateDoorLink(command, cancellation);
+        Participants.CheckIn.CreateDoorLink(command, cancellation);
 
     public Task<Refusal?> RevokeCheckInLink(Command command, CancellationToken cancellation) =>
-        GetOrCreateParticipants().CheckIn.WithdrawDoorLink(command, cancellation);
+        Participants.CheckIn.WithdrawDoorLink(command, cancellation);
 
     public Task<Refusal?> SetAttendanceByCheckInLink(
         Command command,
@@ -41,13 +41,13 @@ internal sealed partial class ActivityGrain : IActivityAttendance
         RegistrationId id,
         bool isHere,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().CheckIn.SetAttendanceByDoorLink(command, code, id, isHere, cancellation);
+    ) => Participants.CheckIn.SetAttendanceByDoorLink(command, code, id, isHere, cancellation);
 
     public Task<CheckInLink?> GetCheckInLink(Caller by, CancellationToken cancellation) =>
-        GetOrCreateParticipants().CheckIn.FindCurrentLink(by, cancellation);
+        Participants.CheckIn.FindCurrentLink(by, cancellation);
 
     public Task<Outcome<CheckInList>> GetCheckInList(CheckInQuery query, CancellationToken cancellation) =>
-        GetOrCreateParticipants().CheckIn.GetCheckInViewByCode(query.Code, query.Only, cancellation);
+        Participants.CheckIn.GetCheckInViewByCode(query.Code, query.Only, cancellation);
 
     public Task<Outcome<ActivityFile>> GetCertificate(
         Caller by,
@@ -55,7 +55,7 @@ internal sealed partial class ActivityGrain : IActivityAttendance
         CancellationToken cancellation
     )
     {
-        var certificates = GetOrCreateParticipants().Certificates;
+        var certificates = Participants.Certificates;
         return request.Companion is { } name
             ? certificates.IssueToCompanion(by, request.Id, name, request.Format, cancellation)
             : certificates.Issue(by, request.Id, companion: null, request.Format, cancellation);

@@ -63,10 +63,9 @@ internal sealed class ParticipantEntries(
         // They are registered also if their day has not come. After a refusal, staff would add them a second time.
         var id = entered.Value.Id;
         var stepCommand = pseudonyms.WithDigestedFingerprint(command).Step("attend");
-        var attended = await activity.RecordDecision(
+        var attended = await activity.Execute(
             stepCommand,
             it => it.RecordAttendance(command.By, id, activity.Now, addition.Day),
-            AppendExtras.None,
             CancellationToken.None
         );
         return attended.Succeeded ? attended.Select(it => it.ToView(id)) : entered;
@@ -80,12 +79,11 @@ internal sealed class ParticipantEntries(
             return refusal;
         }
 
-        var extras = AppendExtras.None with { RepeatMayReturnCurrentState = true };
-        var outcome = await activity.RecordDecision(
+        var outcome = await activity.Execute(
             pseudonyms.WithDigestedFingerprint(command),
             _ => Decision.AlreadySo,
-            extras,
-            cancellation
+            cancellation,
+            CommandOptions.RepeatMayReturnCurrentState
         );
         return outcome.Select(_ => true);
     }

@@ -260,27 +260,28 @@ internal sealed class ResentParticipantEntries(
         Refusal? refusal = null;
         if (before.Mode != after.Mode)
         {
-            refusal = await RecordStep("mode", it =>
+            refusal = await ExecuteStep("mode", it =>
                 it.ChooseAttendanceMode(registration.Id, sentRegistration.Mode, activity.Now)
             );
         }
 
         if (refusal is null && before.Party != after.Party)
         {
-            refusal = await RecordStep("party", it =>
+            refusal = await ExecuteStep("party", it =>
                 it.ResizePartyFor(command.By, registration.Id, sentRegistration.Party, activity.Now)
             );
         }
 
         return refusal;
 
-        async Task<Refusal?> RecordStep(string name, Func<Activity, Decision<ActivityEvent>> decide)
+        async Task<Refusal?> ExecuteStep(string name, Func<Activity, Decision<ActivityEvent>> decide)
         {
             var stepCommand = registrants.Pseudonyms.WithDigestedFingerprint(command) with
             {
                 Id = $"{command.Id}/{name}",
             };
-            return (await activity.RecordDecision(stepCommand, decide, AppendExtras.None, cancellation)).Refusal;
+            var outcome = await activity.Execute(stepCommand, decide, cancellation);
+            return outcome.Refusal;
         }
     }
 }

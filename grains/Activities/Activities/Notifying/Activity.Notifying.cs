@@ -1,5 +1,7 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
 
@@ -140,6 +142,34 @@ internal sealed partial record Activity
             : Decision.AlreadySo;
     }
 
+    /// <summary>Records a message to the participants. Each one is new, also with the same text.</summary>
+    /// <param name="written">The message before it was normalised, to whose text the limit applies.</param>
+    public Decision<ActivityEvent> SendMessageToParticipants(
+        Caller by,
+        string text,
+        DateTimeOffset now,
+        ParticipantMessage? written = null,
+        MessageDelivery? delivery = null
+    )
+    {
+        if ((CheckIsOrganiser(by) ?? CheckMessage(text, written)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var (toMail, toCall) = delivery ?? MessageDelivery.ToNobody;
+        var stored = StoredTextFactory.FromBody(text);
+        ActivityMessageSent sent = new(stored.Hash, now)
+        {
+            ToCall = toCall.IsEmpty ? null : toCall,
+            IsOnOwnPages = true,
+            IsForLaterParticipants = written?.Audience == MessageAudience.CurrentAndLater,
+        };
+        var mailType = ParticipantMail.MessageTypeFor(stored.Hash);
+        var mails = ParticipantMail.QueueForParticipantsStatements(toMail, mailType, now);
+        return Decision.Of<ActivityEvent>(sent).Storing(stored).Writing(mails);
+    }
+
     /// <summary>The follow-ups that still matter. A duplicate needs two registrations that both go on.</summary>
     public ImmutableArray<ParticipantFollowUp> FilterOpenFollowUps(
         IEnumerable<ParticipantFollowUp> stored,
@@ -196,6 +226,18 @@ internal sealed partial record Activity
             _ when call is null => Decision.AlreadySo,
             _ => new CallUndone(call.Id, call.Kinds, call.Messages),
         };
+
+    private Refusal? CheckMessage(string text, ParticipantMessage? written)
+    {
+        if (!IsPublic)
+        {
+            return ActivityRefusals.NotConfirmed;
+        }
+
+        return string.IsNullOrWhiteSpace(text)
+            ? ActivityRefusals.NoMessage
+            : CommandTextFields.Message.Check(written?.Text ?? text);
+    }
 
     private bool IsFollowUpOpen(
         FollowUpKind kind,

@@ -2,7 +2,6 @@ using NetworkBackend.Activities.Access;
 using NetworkBackend.Agendas;
 using NetworkBackend.Formats.Prose;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
 
@@ -24,24 +23,16 @@ internal sealed partial class ActivityGrain : IActivityNotifying
             return refusal!;
         }
 
-        var text = StoredTextFactory.FromBody(writtenText.Text.Trim());
+        var text = writtenText.Text.Trim();
         var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
         var recipients = await LoadMessageRecipients(cancellation);
-        var withoutMail = recipients.Where(it => !it.HasEmail || !mail.HasMailServer).Select(it => it.Id);
-        ImmutableArray<RegistrationId> toCall = message.ListsCalls ? [.. withoutMail] : [];
-        var mails = ParticipantMail.QueueForParticipantsStatements(
-            recipients.Select(it => it.Id).Except(toCall),
-            ParticipantMail.MessageTypeFor(text.Hash),
-            Clock.Now()
-        );
-        var outcome = await RecordWithCommandChecks(
+        var delivery = MessageDelivery.Plan(recipients, message.ListsCalls, mail.HasMailServer);
+        var view = await ExecuteAsOrganiser(
             command,
-            checks,
-            it => it.SendMessageToParticipants(command.By, text.Body, text.Hash, Clock.Now(), message, toCall),
-            new AppendExtras([text], mails),
-            cancellation
+            it => it.SendMessageToParticipants(command.By, text, Clock.Now(), message, delivery),
+            cancellation,
+            checks
         );
-        var view = await DispatchOutboxAndBuildView(outcome, command.By, cancellation);
         return view.Select(it => it with { Told = recipients });
     }
 
@@ -50,17 +41,16 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         ParticipantFollowUp followUp,
         int changesSeen,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().FollowUps.MarkAsDone(command, followUp, changesSeen, cancellation);
+    ) => Participants.FollowUps.MarkAsDone(command, followUp, changesSeen, cancellation);
 
     public async Task<CallLog> GetCallLog(Caller by, CancellationToken cancellation)
     {
-        DeactivateSoonIfUnknown();
-        if (!new ParticipantAccess(Committed, by).CanReadParticipants)
+        var (activity, version) = await Read(cancellation);
+        if (!new ParticipantAccess(activity, by).CanReadParticipants)
         {
             return CallLog.Empty;
         }
 
-        var version = Journal.LastCommit.Version;
         if (_callLog is not { } read || read.Version != version)
         {
             read = (version, await CallLogReader.Read(Journal, cancellation));
@@ -74,17 +64,17 @@ internal sealed partial class ActivityGrain : IActivityNotifying
     {
         var log = await GetCallLog(command.By, cancellation);
         var call = log.Calls.FirstOrDefault(it => it.Id == reversal.Id);
-        return await GetOrCreateParticipants().FollowUps.Undo(command, reversal.Id, call, cancellation);
+        return await Participants.FollowUps.Undo(command, reversal.Id, call, cancellation);
     }
 
     public async Task ExtendSeatOfferDeadline(MailedOffer offer, CancellationToken cancellation)
     {
         Command command = new(Caller.System, $"{Id}:mailed:{offer.Registration}@{offer.Until.UtcTicks}", "");
-        var outcome = await Record(
+        var outcome = await Execute(
             command,
             it => it.ExtendSeatOffer(offer, Clock.Now()),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
         );
         if (!outcome.Succeeded)
         {
@@ -98,19 +88,16 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         CancellationToken cancellation
     )
     {
-        var stored = await GetOrCreateParticipants().FollowUps.ListStored(by, hasMail, cancellation);
-        var log = stored.Any(it => it.Kind == FollowUpKind.Change)
-            ? await GetCallLog(by, cancellation)
-            : CallLog.Empty;
+        var stored = await Participants.FollowUps.ListStored(by, hasMail, cancellation);
+        var log = stored.Any(it => it.Kind == FollowUpKind.Change) ? await GetCallLog(by, cancellation) : CallLog.Empty;
         return Committed.FilterOpenFollowUps(stored, log, Clock.Now());
     }
 
     public async Task<ImmutableArray<SentMessageView>> ListSentMessages(Caller by, CancellationToken cancellation)
     {
-        DeactivateSoonIfUnknown();
-        ParticipantAccess access = new(Committed, by);
-        var messages = Committed.Messages.All.RemoveAll(it => !it.Readers.Any(by.MayEditFor));
-        if (messages.IsEmpty || access is not { CanReadParticipants: true, SeeNamesRefusal: null })
+        var current = await Read(cancellation);
+        var messages = new ParticipantAccess(current.State, by).ReadableSentMessages;
+        if (messages.IsEmpty)
         {
             return [];
         }
@@ -131,7 +118,7 @@ internal sealed partial class ActivityGrain : IActivityNotifying
 
     public async Task<ImmutableArray<ReceivedMessage>> ListReceivedMessages(Caller by, CancellationToken cancellation)
     {
-        var own = await GetOrCreateParticipants().Views.ListOwn(by, cancellation);
+        var own = await Participants.Views.ListOwn(by, cancellation);
         if (!own.Succeeded)
         {
             return [];
@@ -162,12 +149,13 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         long after,
         int limit,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Views.ListRegistrationNotices(by, id, after, limit, cancellation);
+    ) => Participants.Views.ListRegistrationNotices(by, id, after, limit, cancellation);
 
-    public async Task<DateTimeOffset?> PreviewRestartedOfferDeadline(
-        RegistrationId id,
-        CancellationToken cancellation
-    ) => (await LoadCurrent(cancellation))?.State.RestartedOfferDeadline(id, Clock.Now());
+    public async Task<DateTimeOffset?> PreviewRestartedOfferDeadline(RegistrationId id, CancellationToken cancellation)
+    {
+        var current = await Read(cancellation);
+        return current.State.RestartedOfferDeadline(id, Clock.Now());
+    }
 
     private async Task<ImmutableArray<AffectedParticipant>> AffectedParticipants(
         ImmutableArray<ActivityEvent> events,

@@ -20,10 +20,9 @@ internal sealed class ActivityCheckIn(
         var by = command.By;
         var generation = await grains.GenerationForNewCredential(by, by.Person, by.Organisation, cancellation);
         var access = await FindStaffAccess(by, cancellation);
-        var outcome = await activity.RecordDecision(
+        var outcome = await activity.Execute(
             command,
             it => it.MakeDoorLink(by with { Generation = generation }, id, activity.Now, access?.Demotions),
-            AppendExtras.None,
             cancellation
         );
         return outcome.Select(it => ToDoorLink(it.State.DoorLinkKey!));
@@ -31,12 +30,7 @@ internal sealed class ActivityCheckIn(
 
     public async Task<Refusal?> WithdrawDoorLink(Command command, CancellationToken cancellation)
     {
-        var outcome = await activity.RecordDecision(
-            command,
-            it => it.WithdrawDoorLink(command.By),
-            AppendExtras.None,
-            cancellation
-        );
+        var outcome = await activity.Execute(command, it => it.WithdrawDoorLink(command.By), cancellation);
         return outcome.Refusal;
     }
 
@@ -111,10 +105,9 @@ internal sealed class ActivityCheckIn(
         }
 
         var anonymous = command with { By = Caller.Public };
-        var outcome = await activity.RecordDecision(
+        var outcome = await activity.Execute(
             anonymous,
             it => it.SetAttendanceByDoorLink(door, id, isHere, activity.Now),
-            AppendExtras.None,
             cancellation
         );
         return outcome.Refusal;

@@ -2,22 +2,22 @@ using NetworkBackend.Activities.Access;
 
 namespace NetworkBackend.Activities.Participants;
 
-/// <summary>The grain's own way to record a decision, which also logs removals and sets its timer.</summary>
-internal delegate Task<Outcome<Versioned<Activity>>> RecordActivityDecision(
+/// <summary>The grain's <c>Execute</c>.</summary>
+internal delegate Task<Outcome<Versioned<Activity>>> ExecuteActivityCommand(
     Command command,
     Func<Activity, Decision<ActivityEvent>> decide,
-    AppendExtras extras,
+    CommandOptions options,
     CancellationToken cancellation
 );
 
 /// <summary>
-/// All that the classes for participants get of their grain: its state, and a way to record. The grain is reentrant,
-/// so the state can be another after each <c>await</c>.
+/// All that the classes for participants get of their grain: its state, and its path for commands. The grain is
+/// reentrant, so the state can be another after each <c>await</c>.
 /// </summary>
 internal sealed class ActivityRecorder(
     ActivityId id,
     IJournal<Activity, ActivityEvent> journal,
-    RecordActivityDecision record,
+    ExecuteActivityCommand execute,
     TimeProvider clock
 )
 {
@@ -31,7 +31,12 @@ internal sealed class ActivityRecorder(
 
     public DateTimeOffset Now => clock.Now();
 
-    public RecordActivityDecision RecordDecision => record;
+    public Task<Outcome<Versioned<Activity>>> Execute(
+        Command command,
+        Func<Activity, Decision<ActivityEvent>> decide,
+        CancellationToken cancellation,
+        CommandOptions options = CommandOptions.None
+    ) => execute(command, decide, options, cancellation);
 
     public ParticipantAccess ParticipantAccessFor(Caller by) => new(State, by);
 }

@@ -74,10 +74,9 @@ internal sealed class ParticipantCorrections(
         var repeats = activity.State.Seats.RepeatedSignUpsOf(id).Where(it => isWholePerson || !it.IsConcealed);
         var forget = RegistrantErasureStatements.EraseRegistrants([id, .. repeats.Select(it => it.Id)]);
         var recorded = isOwn ? pseudonyms.AnonymiseCommand(command) : command;
-        var cancelled = await activity.RecordDecision(
+        var cancelled = await activity.Execute(
             recorded,
-            it => it.CancelRegistration(id, isOwn, activity.Now),
-            new AppendExtras([], forget),
+            it => it.CancelRegistration(id, isOwn, activity.Now).Writing(forget),
             cancellation
         );
         if (cancelled.Refusal == ActivityRefusals.CountsStay)

@@ -33,11 +33,11 @@ internal sealed class ParticipantFollowUps(ActivityRecorder activity, Participan
             return refusal;
         }
 
-        var outcome = await activity.RecordDecision(
+        var outcome = await activity.Execute(
             command,
             it => it.UndoCall(command.By, call),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
         );
         return outcome.Refusal;
     }
@@ -56,23 +56,21 @@ internal sealed class ParticipantFollowUps(ActivityRecorder activity, Participan
         }
 
         var listedAt = followUp.ListedAt ?? activity.Now;
-        var extras = followUp.Kind switch
+        Statement[] marks = followUp.Kind switch
         {
-            FollowUpKind.Undelivered => AppendExtras.SkipIfNoEvents with
-            {
-                ExtraStatements = [ParticipantMail.MarkFollowedUpStatement(followUp.Id, listedAt)],
-            },
-            FollowUpKind.Needs => new AppendExtras(
-                [],
-                [RegistrantRows.MarkNeedsAsReadStatement(followUp.Id, listedAt)]
-            ),
-            _ => AppendExtras.None,
+            FollowUpKind.Undelivered => [ParticipantMail.MarkFollowedUpStatement(followUp.Id, listedAt)],
+            FollowUpKind.Needs => [RegistrantRows.MarkNeedsAsReadStatement(followUp.Id, listedAt)],
+            _ => [],
         };
-        var outcome = await activity.RecordDecision(
+
+        // An undelivered e-mail stays open if the call did not cover the last change. Needs never have an event.
+        var options =
+            followUp.Kind == FollowUpKind.Undelivered ? CommandOptions.SkipsEmptyCommand : CommandOptions.None;
+        var outcome = await activity.Execute(
             command,
-            it => it.CompleteFollowUp(command.By, followUp, changesSeen),
-            extras,
-            cancellation
+            it => it.CompleteFollowUp(command.By, followUp, changesSeen).Writing(marks),
+            cancellation,
+            options
         );
         return outcome.Refusal;
     }

@@ -36,11 +36,10 @@ internal sealed class ParticipantLinks(
             return refusal ?? ActivityRefusals.NotEntered;
         }
 
-        AppendExtras extras = new([], [.. LinkCodes.StatementsToActivateCode(registrant, PrivateLinkKind.Seat)]);
-        var shown = await activity.RecordDecision(
+        Statement[] activation = [.. LinkCodes.StatementsToActivateCode(registrant, PrivateLinkKind.Seat)];
+        var shown = await activity.Execute(
             command,
-            it => it.RecordSeatLinkShown(command.By, id),
-            extras,
+            it => it.RecordSeatLinkShown(command.By, id).Writing(activation),
             cancellation
         );
         return shown.Select(_ => LinkCodes.CurrentCode(registrant, PrivateLinkKind.Seat));
@@ -72,7 +71,7 @@ internal sealed class ParticipantLinks(
             RemovalLogStatement(ContactRemovals.ForEndedLinks(id)),
             .. QueueMailStatements(id, registrant.Details, ParticipantMail.NewLink),
         ];
-        var replaced = await RecordAnonymously(
+        var replaced = await ChangeRegistrant(
             command,
             isOwn,
             _ => new PrivateLinkReplaced(id, activity.Now),
@@ -161,7 +160,7 @@ internal sealed class ParticipantLinks(
         {
             var removals = ContactRemovals.ForCorrection(id, before, after).Select(RemovalLogStatement);
             statements = [.. statements, .. StatementsForNewContact(command, registrant, after), .. removals];
-            var replaced = await RecordAnonymously(
+            var replaced = await ChangeRegistrant(
                 command,
                 isOwn,
                 it => Resize(it).Then(_ => new PrivateLinkReplaced(id, activity.Now)),
@@ -173,7 +172,7 @@ internal sealed class ParticipantLinks(
 
         if (party is not null && party != activity.State.Seats.FindRegistration(id)!.Party)
         {
-            var resized = await RecordAnonymously(command, isOwn, Resize, statements, cancellation);
+            var resized = await ChangeRegistrant(command, isOwn, Resize, statements, cancellation);
             return resized.Select(it => it.ToView(id, corrected));
         }
 
@@ -246,7 +245,7 @@ internal sealed class ParticipantLinks(
         };
 
     /// <summary>Records a decision together with changes to a registrant, without a trace of who that is.</summary>
-    private async Task<Outcome<Versioned<Activity>>> RecordAnonymously(
+    private async Task<Outcome<Versioned<Activity>>> ChangeRegistrant(
         Command command,
         bool isOwn,
         Func<Activity, Decision<ActivityEvent>> decide,
@@ -259,12 +258,11 @@ internal sealed class ParticipantLinks(
             Id = $"{command.Id}/link",
             Expected = null,
         };
-        AppendExtras extras = new([], statements) { RepeatMayReturnCurrentState = true };
-        var outcome = await activity.RecordDecision(
+        var outcome = await activity.Execute(
             isOwn ? registrants.Pseudonyms.AnonymiseCommand(stepCommand) : stepCommand,
-            decide,
-            extras,
-            cancellation
+            it => decide(it).Writing(statements),
+            cancellation,
+            CommandOptions.RepeatMayReturnCurrentState
         );
         var isContended = outcome.Refusal?.Code == ActivityRefusals.ComingMeanwhile.Code;
         return isContended ? ActivityRefusals.ComingMeanwhile : outcome;

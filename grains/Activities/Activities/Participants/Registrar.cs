@@ -132,37 +132,17 @@ internal sealed class Registrar(
         return outcome.Select(it => it with { Details = null });
     }
 
-    public Task<Outcome<RegistrationView>> CancelAndEraseNotes(
+    public Task<Outcome<RegistrationView>> Cancel(
         Command command,
-        RegistrationId id,
+        RegistrationCancellation request,
         CancellationToken cancellation
-    )
-    {
-        AppendExtras forgetNotes = new([], [RegistrantErasureStatements.EraseNotes([id])]);
-        return AuthoriseAndRecordSeatChange(
+    ) =>
+        ChangeSeat(
             command,
-            id,
-            (it, isOwn) => it.CancelOrUndoRegistration(id, isOwn, activity.Now),
-            forgetNotes,
+            request.Id,
+            (it, isOwn) => it.CancelAndEraseNotes(request, isOwn, activity.Now),
             cancellation
         );
-    }
-
-    public Task<Outcome<RegistrationView>> CancelIfUnchanged(
-        Command command,
-        ShownRegistration shown,
-        CancellationToken cancellation
-    )
-    {
-        AppendExtras forgetNotes = new([], [RegistrantErasureStatements.EraseNotes([shown.Id])]);
-        return AuthoriseAndRecordSeatChange(
-            command,
-            shown.Id,
-            (it, isOwn) => it.CancelIfUnchanged(shown, isOwn, activity.Now),
-            forgetNotes,
-            cancellation
-        );
-    }
 
     public async Task<Outcome<RegistrationView>> AcceptSeatOffer(
         Command command,
@@ -171,11 +151,10 @@ internal sealed class Registrar(
     )
     {
         var waiting = await offers.FindWaitingForCall([id], cancellation);
-        return await AuthoriseAndRecordSeatChange(
+        return await ChangeSeat(
             command,
             id,
             (it, _) => it.AcceptSeatOffer(id, activity.Now, waiting.Contains(id)),
-            AppendExtras.None,
             cancellation
         );
     }
@@ -185,14 +164,7 @@ internal sealed class Registrar(
         RegistrationId id,
         AttendanceMode mode,
         CancellationToken cancellation
-    ) =>
-        AuthoriseAndRecordSeatChange(
-            command,
-            id,
-            (it, _) => it.ChooseAttendanceMode(id, mode, activity.Now),
-            AppendExtras.None,
-            cancellation
-        );
+    ) => ChangeSeat(command, id, (it, _) => it.ChooseAttendanceMode(id, mode, activity.Now), cancellation);
 
     /// <summary>
     /// Records a registration together with its registrant. Call it within <see cref="RunOneAtATime"/>.
@@ -224,19 +196,15 @@ internal sealed class Registrar(
                 : (await registrants.FindOwnRegistrations(activity.Id, command.By, cancellation)).Remove(id);
             var confirmsSeat = getsMail && !activity.State.IsOver(activity.Now);
             Statement[] mail = confirmsSeat ? [ParticipantMail.Add(id, ParticipantMail.SignedUp, activity.Now)] : [];
-            var outcome = await activity.RecordDecision(
+            var row = RegistrantRows.InsertStatement(activity.Id, registrant, allRegistrations.Length);
+            var outcome = await activity.Execute(
                 AnonymiseCommand(command, participant),
                 it =>
                     it.Register(command.By, id, requested, earlier, activity.Now, first)
-                        .WithFallbackRefusal(ClosedOrganisers.CheckTakesParticipants(it, isOwnerClosed, activity.Now)),
-                new AppendExtras(
-                    [],
-                    [RegistrantRows.InsertStatement(activity.Id, registrant, allRegistrations.Length), .. mail]
-                )
-                {
-                    RepeatMayReturnCurrentState = true,
-                },
-                cancellation
+                        .WithFallbackRefusal(ClosedOrganisers.CheckTakesParticipants(it, isOwnerClosed, activity.Now))
+                        .Writing([row, .. mail]),
+                cancellation,
+                CommandOptions.RepeatMayReturnCurrentState
             );
 
             // Another activation may have registered the same person after the look-up.
@@ -312,11 +280,10 @@ internal sealed class Registrar(
         };
     }
 
-    private async Task<Outcome<RegistrationView>> AuthoriseAndRecordSeatChange(
+    private async Task<Outcome<RegistrationView>> ChangeSeat(
         Command command,
         RegistrationId id,
         Func<Activity, bool, Decision<ActivityEvent>> decide,
-        AppendExtras extras,
         CancellationToken cancellation
     )
     {
@@ -328,7 +295,7 @@ internal sealed class Registrar(
 
         var isOwn = registrant is not null && IsOwn(command.By, registrant);
         var recorded = isOwn ? registrants.Pseudonyms.AnonymiseCommand(command) : command;
-        var outcome = await activity.RecordDecision(recorded, it => decide(it, isOwn), extras, cancellation);
+        var outcome = await activity.Execute(recorded, it => decide(it, isOwn), cancellation);
 
         // If this call is lost, the mailer's next round sends the e-mail.
         grains.Mailer.SendQueuedMail(CancellationToken.None).Ignore();

@@ -72,6 +72,15 @@ internal sealed partial record Activity
             : CancelRegistration(id, isOwn, now);
     }
 
+    /// <summary>A cancelled registration needs no note about health any more.</summary>
+    public Decision<ActivityEvent> CancelAndEraseNotes(RegistrationCancellation request, bool isOwn, DateTimeOffset now)
+    {
+        var cancellation = request.ShownState is { } state
+            ? CancelIfUnchanged(new ShownRegistration(request.Id, state), isOwn, now)
+            : CancelOrUndoRegistration(request.Id, isOwn, now);
+        return cancellation.Writing(RegistrantErasureStatements.EraseNotes([request.Id]));
+    }
+
     public Decision<ActivityEvent> CancelIfUnchanged(ShownRegistration shown, bool isOwn, DateTimeOffset now)
     {
         var state = Seats.FindRegistration(shown.Id)?.State;

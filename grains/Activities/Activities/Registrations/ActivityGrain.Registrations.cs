@@ -5,19 +5,32 @@ namespace NetworkBackend.Activities;
 /// <summary>An activity's registrations, seats and waiting list.</summary>
 internal sealed partial class ActivityGrain : IActivityRegistrations
 {
-    private ParticipantComponents? _participants;
+    /// <summary>These use the committed state, so that nobody waits for the commits of others who sign up.</summary>
+    private ParticipantComponents Participants
+    {
+        get
+        {
+            if (!Exists)
+            {
+                // Many of these calls execute nothing, and a read lets the grain of an invented id go.
+                Read(CancellationToken.None).Ignore();
+            }
+
+            return field ??= CreateParticipants();
+        }
+    }
 
     public Task<Outcome<RegistrationView>> RegisterParticipant(
         Command command,
         NewRegistration registration,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Registrar.Register(command, registration, cancellation);
+    ) => Participants.Registrar.Register(command, registration, cancellation);
 
     public Task<Outcome<RegistrationView>> SignUp(
         Command command,
         NewRegistration registration,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Registrar.SignUpFromPublicForm(command, registration, cancellation);
+    ) => Participants.Registrar.SignUpFromPublicForm(command, registration, cancellation);
 
     public Task<Outcome<RegistrationView>> RegisterByName(
         Command command,
@@ -25,7 +38,7 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
         CancellationToken cancellation
     ) =>
         MarkUnreachedOffers(
-            GetOrCreateParticipants().EntriesByName.RegisterByName(command, registration, cancellation),
+            Participants.EntriesByName.RegisterByName(command, registration, cancellation),
             cancellation
         );
 
@@ -33,14 +46,10 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
         Command command,
         ParticipantAddition addition,
         CancellationToken cancellation
-    ) =>
-        MarkUnreachedOffers(
-            GetOrCreateParticipants().EntriesByName.AddParticipant(command, addition, cancellation),
-            cancellation
-        );
+    ) => MarkUnreachedOffers(Participants.EntriesByName.AddParticipant(command, addition, cancellation), cancellation);
 
     public Task<Outcome<bool>> BeginParticipantList(Command command, CancellationToken cancellation) =>
-        GetOrCreateParticipants().EntriesByName.BeginParticipantList(command, cancellation);
+        Participants.EntriesByName.BeginParticipantList(command, cancellation);
 
     public Task<Outcome<RegistrationView>> CorrectRegistration(
         Command command,
@@ -49,7 +58,7 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
     )
     {
         var (id, details, party) = correction;
-        var corrections = GetOrCreateParticipants().Corrections;
+        var corrections = Participants.Corrections;
         var corrected = corrections.CorrectDetailsAndPartySize(command, id, details, party, cancellation);
         return MarkUnreachedOffers(corrected, cancellation);
     }
@@ -60,37 +69,31 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
         AttendanceMode mode,
         CancellationToken cancellation
     ) =>
-        MarkUnreachedOffers(
-            GetOrCreateParticipants().Registrar.ChooseAttendanceMode(command, id, mode, cancellation),
-            cancellation
-        );
+        MarkUnreachedOffers(Participants.Registrar.ChooseAttendanceMode(command, id, mode, cancellation), cancellation);
 
     public Task<Outcome<RegistrationView>> AcceptSeatOffer(
         Command command,
         RegistrationId id,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Registrar.AcceptSeatOffer(command, id, cancellation);
+    ) => Participants.Registrar.AcceptSeatOffer(command, id, cancellation);
 
     public Task<Outcome<RegistrationView>> CancelRegistration(
         Command command,
         RegistrationCancellation request,
         CancellationToken cancellation
-    )
-    {
-        var registrar = GetOrCreateParticipants().Registrar;
-        return request.ShownState is { } state
-            ? registrar.CancelIfUnchanged(command, new ShownRegistration(request.Id, state), cancellation)
-            : registrar.CancelAndEraseNotes(command, request.Id, cancellation);
-    }
+    ) => Participants.Registrar.Cancel(command, request, cancellation);
 
     public Task<Outcome<RegistrationView>> EraseParticipantDetails(
         Command command,
         RegistrationId id,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Corrections.EraseDetails(command, id, cancellation);
+    ) => Participants.Corrections.EraseDetails(command, id, cancellation);
 
-    public Task<Outcome<RegistrationView>> GetRegistration(Caller by, RegistrationId id, CancellationToken cancellation) =>
-        MarkUnreachedOffers(GetOrCreateParticipants().Views.Get(by, id, cancellation), cancellation);
+    public Task<Outcome<RegistrationView>> GetRegistration(
+        Caller by,
+        RegistrationId id,
+        CancellationToken cancellation
+    ) => MarkUnreachedOffers(Participants.Views.Get(by, id, cancellation), cancellation);
 
     public Task<Outcome<ImmutableArray<RegistrationView>>> ListRegistrations(
         Caller by,
@@ -98,7 +101,7 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
         RegistrationId? after,
         int limit,
         CancellationToken cancellation
-    ) => MarkUnreachedOffers(GetOrCreateParticipants().Views.List(by, state, after, limit, cancellation), cancellation);
+    ) => MarkUnreachedOffers(Participants.Views.List(by, state, after, limit, cancellation), cancellation);
 
     public Task<Outcome<ImmutableArray<RegistrationView>>> ListVisibleRegistrations(
         Caller by,
@@ -108,50 +111,46 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
         CancellationToken cancellation
     ) =>
         MarkUnreachedOffers(
-            GetOrCreateParticipants().Views.ListAllOrSentByCaller(by, state, after, limit, cancellation),
+            Participants.Views.ListAllOrSentByCaller(by, state, after, limit, cancellation),
             cancellation
         );
 
     public Task<Outcome<ImmutableArray<RegistrationView>>> ListOwnRegistrations(
         Caller by,
         CancellationToken cancellation
-    ) => MarkUnreachedOffers(GetOrCreateParticipants().Views.ListOwn(by, cancellation), cancellation);
+    ) => MarkUnreachedOffers(Participants.Views.ListOwn(by, cancellation), cancellation);
 
     public Task<ParticipantActions> ListAllowedRegistrationActions(
         Caller by,
         ParticipantActionsQuery query,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Actions.Read(by, query, cancellation);
+    ) => Participants.Actions.Read(by, query, cancellation);
 
     public Task<Outcome<ImmutableArray<SeatEntry>>> ListSeatAssignments(
         Caller by,
         SeatCursor? after,
         int limit,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Waitlist.ReadSeatEntries(by, after, limit, cancellation);
+    ) => Participants.Waitlist.ReadSeatEntries(by, after, limit, cancellation);
 
     private async Task<Outcome<RegistrationView>> MarkUnreachedOffers(
         Task<Outcome<RegistrationView>> view,
         CancellationToken cancellation
-    ) => await GetOrCreateParticipants().Offers.MarkIfUnreached(await view, cancellation);
+    ) => await Participants.Offers.MarkIfUnreached(await view, cancellation);
 
     private async Task<Outcome<ImmutableArray<RegistrationView>>> MarkUnreachedOffers(
         Task<Outcome<ImmutableArray<RegistrationView>>> views,
         CancellationToken cancellation
-    ) => await GetOrCreateParticipants().Offers.MarkIfUnreached(await views, cancellation);
+    ) => await Participants.Offers.MarkIfUnreached(await views, cancellation);
 
-    /// <summary>Also lets the grain of an invented id go, because many of these calls record nothing.</summary>
-    private ParticipantComponents GetOrCreateParticipants()
+    private ParticipantComponents CreateParticipants()
     {
-        DeactivateSoonIfUnknown();
-        _participants ??= new(
-            new ActivityRecorder(Id, Journal, Record, Clock),
-            registrants,
-            followUps,
-            store,
-            GrainFactory,
-            mail
+        ActivityRecorder recorder = new(
+            Id,
+            Journal,
+            (command, decide, options, cancellation) => Execute(command, decide, cancellation, options),
+            Clock
         );
-        return _participants;
+        return new(recorder, registrants, followUps, store, GrainFactory, mail);
     }
 }

@@ -46,7 +46,7 @@ internal sealed partial class ActivityGrain : IActivityReporting
     public Task<Outcome<ImmutableArray<OriginCount>>> ListParticipantCountsByOrganisation(
         Caller by,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Views.CountByOrigin(by, cancellation);
+    ) => Participants.Views.CountByOrigin(by, cancellation);
 
     /// <summary>Records a decision that publishes the report, unless findings of personal data hold it.</summary>
     private async Task<Outcome<ActivityView>> PublishReport(

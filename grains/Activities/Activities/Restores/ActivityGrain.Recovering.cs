@@ -31,8 +31,7 @@ internal sealed partial class ActivityGrain
             cancellation
         );
         var unsent = mails.Where(it => it.Trouble == MailTrouble.Delayed).Select(it => it.Registration).ToArray();
-        var waiting = await GetOrCreateParticipants()
-            .Offers.FindWaitingForCall(offers.Select(it => it.Id), cancellation);
+        var waiting = await Participants.Offers.FindWaitingForCall(offers.Select(it => it.Id), cancellation);
         if (unsent.Length == 0 && waiting.Count == 0)
         {
             return;

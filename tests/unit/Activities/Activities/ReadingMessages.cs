@@ -80,7 +80,7 @@ public class ReadingMessages
     private static Activity Send(Activity activity, MessageAudience audience = MessageAudience.Current)
     {
         ParticipantMessage message = new("Dørkoden er 4711.", Audience: audience);
-        return activity.After(it => it.SendMessageToParticipants(Editor(Sagatun), message.Text, "hash", Noon, message));
+        return activity.After(it => it.SendMessageToParticipants(Editor(Sagatun), message.Text, Noon, message));
     }
 
     private static Activity Cancel(Activity activity, int number) =>

@@ -7,21 +7,15 @@ public class WritingToParticipants
     [Fact]
     public void a_message_needs_a_text_an_organiser_and_a_confirmed_activity()
     {
-        Assert.Equal(
-            "yes",
-            OutcomeCode(Opened.SendMessageToParticipants(Editor(Kbt), "Ta med varme klær", "hash", Noon))
-        );
+        Assert.Equal("yes", OutcomeCode(Opened.SendMessageToParticipants(Editor(Kbt), "Ta med varme klær", Noon)));
         Assert.Equal(
             "activity.not_organiser",
-            OutcomeCode(Opened.SendMessageToParticipants(Editor(Bikuben), "Hei", "hash", Noon))
+            OutcomeCode(Opened.SendMessageToParticipants(Editor(Bikuben), "Hei", Noon))
         );
         Assert.Equal(
             "activity.not_confirmed",
-            OutcomeCode(Proposed.SendMessageToParticipants(Editor(Sagatun), "Hei", "hash", Noon))
+            OutcomeCode(Proposed.SendMessageToParticipants(Editor(Sagatun), "Hei", Noon))
         );
-        Assert.Equal(
-            "activity.no_message",
-            OutcomeCode(Opened.SendMessageToParticipants(Editor(Sagatun), " ", "hash", Noon))
-        );
+        Assert.Equal("activity.no_message", OutcomeCode(Opened.SendMessageToParticipants(Editor(Sagatun), " ", Noon)));
     }
 }
