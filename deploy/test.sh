@@ -76,7 +76,7 @@ system_of_rest='Size!=long'
 integration_of_rest='Size!=long&(Size=rest|Database=either)'
 
 # The folders of tests/integration with calendars, opening hours or deadlines. Desk means every folder of that name.
-dated_areas=(integration/{Activities,Consultations,Organisations/OpenDoors,Delivery/Attention,Demo,Site} Desk)
+dated_areas=(integration/{Activities,Consultations,Organisations/OpeningHours,Delivery/Notifications,Demo,Site} Desk)
 
 run_usual() {
   begin_installing postgresql

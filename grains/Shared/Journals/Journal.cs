@@ -60,6 +60,9 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     public ImmutableSortedDictionary<long, string> UndeliveredMessages { get; private set; } =
         ImmutableSortedDictionary<long, string>.Empty;
 
+    /// <summary>True until the stream is first read or written.</summary>
+    private bool IsUntouched => _loading is null && _epoch == 0 && _decided.Version == 0;
+
     public virtual async Task<Outcome<Versioned<TState>>> Record(
         Command command,
         Func<TState, Decision<TEvent>> decide,
@@ -75,10 +78,10 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         var isSnapshotRemoved = false;
         try
         {
-            var isUntouched = _loading is null && _epoch == 0 && _decided.Version == 0;
-            var isAssumedEmpty = isUntouched && options.HasFlag(CommandOptions.IsLikelyFirstAppend);
-            for (var attempt = 0; attempt < Attempts; )
+            var attempt = 0;
+            while (attempt < Attempts)
             {
+                var isAssumedEmpty = attempt == 0 && IsUntouched && options.HasFlag(CommandOptions.IsLikelyFirstAppend);
                 while (!isAssumedEmpty && StartOrJoinLoad() is { IsCompletedSuccessfully: false } loading)
                 {
                     await loading.WaitAsync(cancellation);
@@ -88,21 +91,24 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
                 {
                     // The caller knows a newer version, which another activation has recorded.
                     InvalidateLoadedState(_epoch);
-                }
-                else if (Decide() is var decision && decision.Preparation is { } prepare)
-                {
-                    await prepare();
-                    isAssumedEmpty &= _loading is null && _epoch == 0 && _decided.Version == 0;
+                    attempt++;
                     continue;
                 }
-                else if (await TryAppend(command, decision, options, cancellation) is { } outcome)
+
+                var decision = Decide();
+                if (decision.Preparation is { } prepare)
+                {
+                    await prepare();
+                    continue;
+                }
+
+                if (await TryAppend(command, decision, options, cancellation) is { } outcome)
                 {
                     _diagnostics.CountDecision(_definition.GrainTypeName, outcome);
                     return outcome;
                 }
 
                 attempt++;
-                isAssumedEmpty = false;
             }
 
             // Another writer keeps winning. Let another activation, or the next call, start from the database.
@@ -368,11 +374,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         }
     }
 
-    private AppendRequest BuildAppendRequest(
-        Command command,
-        Versioned<TState> before,
-        Decision<TEvent> decision
-    )
+    private AppendRequest BuildAppendRequest(Command command, Versioned<TState> before, Decision<TEvent> decision)
     {
         var state = before.State;
         var version = before.Version;
@@ -452,7 +454,8 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
 
         // Without a remembered result the current state is returned, and a long stream is not replayed.
         var state =
-            options.HasFlag(CommandOptions.SkipsEmptyCommand) || options.HasFlag(CommandOptions.RepeatMayReturnCurrentState)
+            options.HasFlag(CommandOptions.SkipsEmptyCommand)
+            || options.HasFlag(CommandOptions.RepeatMayReturnCurrentState)
                 ? LastCommit
                 : new(await ReadStateAtVersion(first.Version, cancellation), first.Version);
         return new Outcome<Versioned<TState>>(state, Refusal: null, first.Position, Replayed: true);

@@ -13,7 +13,7 @@ public partial class AreaDirection
     private static readonly string[] exceptions =
     [
         // A person's erasure or departure removes their registrations and their mail in the same transaction.
-        "Persons uses AttentionGrain",
+        "Persons uses NotificationSettingsGrain",
         "Persons uses PersonRegistrations",
         // A picture's change and the events of the feeds that show it are one transaction.
         "Pictures uses EntryPictureChanged",

@@ -33,8 +33,8 @@ public class FolderLayout
             Assert.Equal([area], AreasOf("grains.interfaces", concept));
             Assert.Equal([area], testProjects.SelectMany(it => AreasOf(it, concept)).Distinct());
 
-            // Requests and followed calendars have pages at the desk, and no operation.
-            Assert.Equal(concept is "Requests" or "FollowedCalendars" ? [] : [area], AreasOf("api", concept));
+            // Requests and external calendars have pages at the desk, and no operation.
+            Assert.Equal(concept is "Requests" or "ExternalCalendars" ? [] : [area], AreasOf("api", concept));
         });
     }
 
@@ -76,15 +76,7 @@ public class FolderLayout
     [InlineData("lib/html", "NetworkBackend.Html")]
     [InlineData("lib/offering-lists", "NetworkBackend.Lists")]
     [InlineData("lib/places", "NetworkBackend.Places")]
-    [InlineData("lib/formats/CalendarReading", "NetworkBackend.ExternalCalendars.Reading")]
-    [InlineData("lib/formats/Diff", "NetworkBackend.Shared.Texts")]
-    [InlineData("lib/formats/DocumentWriters", "NetworkBackend.Shared.Exports")]
-    [InlineData("lib/formats/FeedParsing", "NetworkBackend.Sources")]
-    [InlineData("lib/formats/OsloTime", "NetworkBackend.Shared.Calendars")]
-    [InlineData("lib/formats/PdfAndOfficeText", "NetworkBackend.Api.Files.Reading")]
-    [InlineData("lib/formats/PersonalDataDetector", "NetworkBackend.Shared.PersonalData")]
-    [InlineData("lib/formats/PlainText", "NetworkBackend.Shared.Texts")]
-    [InlineData("lib/formats/WordForms", "NetworkBackend.Shared.Search.Words")]
+    [InlineData("lib/formats", "NetworkBackend.Formats")]
     public void a_namespace_matches_its_folder_path_in_projects_without_areas(string folder, string root) =>
         Assert.Empty(
             from file in Declarations(folder)
