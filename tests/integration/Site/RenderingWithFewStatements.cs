@@ -144,7 +144,7 @@ public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture
     {
         await gateway.Render("/sentre/sagatun", _version);
 
-        Assert.Contains(("IDoorQueries", true), gateway.Calls);
+        Assert.Contains(("IOpeningHoursQueries", true), gateway.Calls);
         Assert.False(Assert.Single(gateway.Calls.Distinct(), it => it.Grain == "ICentreGrain").HasVersion);
     }
 

@@ -70,7 +70,7 @@ public partial class TheTypesDocument
         var source = string.Concat(
             Sources("grains.interfaces")
                 .Where(code =>
-                    code.Contains("class WaitingTypes", StringComparison.Ordinal)
+                    code.Contains("class TaskTypes", StringComparison.Ordinal)
                     || code.Contains("class RestoreTaskTypes", StringComparison.Ordinal)
                 )
         );
@@ -78,9 +78,7 @@ public partial class TheTypesDocument
             .Matches(source)
             .ToDictionary(it => it.Groups["value"].Value, it => JoinCommentLines(it.Groups["comment"].Value));
         Assert.All(TaskTypes.All, it => Assert.True(comments.ContainsKey(it), $"Give {it} a summary."));
-        return TaskTypes
-            .All.Order(StringComparer.Ordinal)
-            .Select(it => $"| `{it}` | {comments[it]}{WhoClears(it)} |");
+        return TaskTypes.All.Order(StringComparer.Ordinal).Select(it => $"| `{it}` | {comments[it]}{WhoClears(it)} |");
 
         static string WhoClears(string type) =>
             StaffTaskApiRules.TypesOnlyPeopleCanClear.Contains(type) ? " Only a person can clear it." : "";

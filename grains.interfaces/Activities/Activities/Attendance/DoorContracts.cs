@@ -11,7 +11,7 @@ namespace NetworkBackend.Activities;
 public sealed partial record CheckInLink(string Code, DateTimeOffset? Until)
 {
     /// <summary>Omits the code, so that logs never contain it.</summary>
-    public override string ToString() => $"DoorLink {{ Until = {Until} }}";
+    public override string ToString() => $"CheckInLink {{ Until = {Until} }}";
 }
 
 /// <summary>What people at the door see.</summary>
