@@ -42,7 +42,7 @@ internal sealed class PartyEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).AddParty(write.Command, centre, cancellation);
+        var outcome = await grains.Consultation(id).AddParties(write.Command, NewParties.Of(centre), cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 

@@ -80,7 +80,9 @@ internal sealed class SubmissionEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).SubmitResponse(write.Command, write.Body.ToSubmission(), cancellation);
+        var outcome = await grains
+            .Consultation(id)
+            .SubmitResponse(write.Command, write.Body.ToSubmission(), cancellation);
         var result = await ToResultWithText(outcome, grains, cancellation);
         return result with { Status = StatusCodes.Status201Created, Location = $"/v1/consultations/{id}/submission" };
     }
@@ -129,10 +131,10 @@ internal sealed class SubmissionEndpoints : IEndpoints
     )
     {
         var command = write.Command with { Expected = null };
-        var points = write.Body.Points.Select(it => it.ToPoint());
+        var change = SubmissionChange.OfOutcome([.. write.Body.Points.Select(it => it.ToPoint())]);
         var outcome = await grains
             .Consultation(id)
-            .RecordOutcome(command, write.Command.Expected, [.. points], cancellation);
+            .ChangeSubmission(command, write.Command.Expected, change, cancellation);
         return await ToResultWithText(outcome, grains, cancellation, "full");
     }
 
@@ -171,7 +173,9 @@ internal sealed class SubmissionEndpoints : IEndpoints
             CancellationToken cancellation
         ) =>
             (
-                await grains.Consultation(id).GetResponseFile(caller.PublicIfLackingResponseScope(), Format, cancellation)
+                await grains
+                    .Consultation(id)
+                    .GetResponseFile(caller.PublicIfLackingResponseScope(), Format, cancellation)
             ).ToFileOrProblemResult(id);
     }
 }

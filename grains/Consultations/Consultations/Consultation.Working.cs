@@ -11,29 +11,6 @@ internal sealed partial record Consultation
 
     public ResponseWorkContext WorkContextFor(Caller by, DateTimeOffset now) => new(by, now, CheckOpenForWork(by, now));
 
-    /// <summary>Records a party's verdict, and confirms the findings that the request names.</summary>
-    /// <remarks>
-    /// Three checks come first, and also refuse a repeated command: <see cref="ResponseTexts.NormaliseTextForStorage"/>
-    /// must accept the statement's characters; the consultation must exist and not be hidden
-    /// (<see cref="IsHiddenFrom"/>); and <see cref="CheckVerdictRequest"/> must pass.
-    /// </remarks>
-    /// <param name="verdict">The request as it will be stored.</param>
-    /// <param name="statement">The request's normalised text; null if it has none.</param>
-    public Decision<ConsultationEvent> GiveVerdictAndConfirmFindings(
-        ResponseWorkContext work,
-        GivenVerdict request,
-        CentreVerdict verdict,
-        string? statement
-    ) =>
-        Response
-            .GiveVerdict(work, verdict, statement)
-            .Then(events => With(events).Response.ConfirmFindings(work.By, request.Confirmed))
-            .WithFallbackRefusal(GivenVerdictFields.All.Check(request) ?? CheckHeadlineUnchanged(request))
-            .RefuseIfCentreClosed(work.ClosedCentres, _ => IsSignatureGivenNow(request) ? [verdict.Centre] : []);
-
-    public Refusal? CheckVerdictRequest(Caller by, GivenVerdict request, DateTimeOffset now) =>
-        Response.CheckCanRead(by) ?? CheckBackdating(by, request.At, now);
-
     /// <summary>
     /// Only an operator can give a verdict or a submission its own time, which must not be in the future.
     /// </summary>
@@ -45,12 +22,6 @@ internal sealed partial record Consultation
             _ when at > now => ConsultationRefusals.NotYet,
             _ => null,
         };
-
-    /// <summary>
-    /// A centre that has closed down can still decline to sign, and an operator can record its earlier signature.
-    /// </summary>
-    public static bool IsSignatureGivenNow(GivenVerdict request) =>
-        request is { Verdict: Verdict.Sign or Verdict.SignExcept, At: null };
 
     /// <param name="writtenSection">The request as it will be stored.</param>
     /// <param name="replaced">The organisation whose text the caller decided to replace; null if there is none.</param>

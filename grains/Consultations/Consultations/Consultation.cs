@@ -59,6 +59,26 @@ internal sealed partial record Consultation
         return decision.RefuseIfCentreClosed(context.ClosedCentres, _ => context.ClosedCentres);
     }
 
+    /// <summary>Comes before the first draft is scanned for personal data, which takes a while.</summary>
+    public Refusal? CheckCanPrepareResponse(Caller by, bool coordinates) =>
+        CheckCanRead(by) ?? CheckOwner(by, coordinates);
+
+    /// <summary>Whoever may begin the response can preview its first draft.</summary>
+    public Refusal? CheckCanPreviewSection(Caller by, bool coordinates) =>
+        Response.IsBegun ? CheckCanReadResponse(by) : CheckCanPrepareResponse(by, coordinates);
+
+    /// <summary>Begins the response, stores its texts, and sends the lead's message to the parties.</summary>
+    public Decision<ConsultationEvent> BeginResponseWithDraft(
+        Caller by,
+        NewResponse response,
+        ConsultationContext context,
+        FirstDraft draft,
+        DateTimeOffset now
+    ) =>
+        BeginResponse(by, response, context, draft.Sections, now)
+            .Then(events => new CommentDecisions(this, by, now).WriteToAllAfter(events, draft.Message))
+            .Storing([draft.Message, .. draft.Texts]);
+
     public Decision<ConsultationEvent> BeginResponse(
         Caller by,
         NewResponse response,
@@ -127,6 +147,9 @@ internal sealed partial record Consultation
             .RemoveParty(by, party, authors)
             .Then(events => events.IsEmpty ? Decision.AlreadySo : PassOwnershipToLead(party));
     }
+
+    public Decision<ConsultationEvent> AbandonResponse(Caller by, string reason, StoredText storedReason) =>
+        Response.Abandon(by, reason, storedReason.Hash).Storing(storedReason);
 
     public Decision<ConsultationEvent> Reopen(Caller by, string reason, string reasonHash, DateTimeOffset now)
     {

@@ -105,7 +105,12 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
             .ChangeSubmission(By(centres[0]), submission.Revision, new(null, "Mottatt", null, null), none)
             .Succeeds();
         await There
-            .RecordOutcome(By(centres[0]), null, [new("At det nevnes", OutcomeOfPoint.Adopted, "Prop. 1")], none)
+            .ChangeSubmission(
+                By(centres[0]),
+                null,
+                SubmissionChange.OfOutcome([new("At det nevnes", OutcomeOfPoint.Adopted, "Prop. 1")]),
+                none
+            )
             .Succeeds();
     }
 

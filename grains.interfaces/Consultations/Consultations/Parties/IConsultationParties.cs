@@ -4,13 +4,9 @@ namespace NetworkBackend.Consultations;
 [Alias("consultation-parties")]
 public interface IConsultationParties : IGrainWithStringKey
 {
-    /// <summary>Adds a party, until the submission. For the lead. Idempotent.</summary>
-    [Alias("add-party")]
-    Task<Outcome<ResponseView>> AddParty(Command command, OrganisationId party, CancellationToken cancellation);
-
-    /// <summary>Adds all the parties or none, and notifies only them. For the lead. Idempotent.</summary>
+    /// <summary>Adds all the parties or none, until the submission. For the lead. Idempotent.</summary>
     [Alias("add-parties")]
-    Task<Outcome<ResponseView>> AddParties(Command command, NewParties parties, CancellationToken cancellation);
+    Task<Outcome<ResponseView>> AddParties(Command command, NewParties request, CancellationToken cancellation);
 
     /// <summary>
     /// Ends a party's verdict and access. For its own leaders, and for the lead until the party has answered or written

@@ -18,7 +18,11 @@ public interface IConsultationPrivacy : IGrainWithStringKey
     /// For editors of the lead. Idempotent.
     /// </summary>
     [Alias("redact")]
-    Task<Outcome<ResponseView>> RedactResponse(Command command, ResponseRedaction redaction, CancellationToken cancellation);
+    Task<Outcome<ResponseView>> RedactResponse(
+        Command command,
+        ResponseRedaction redaction,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Returns findings of possible personal data, first in sections and then in verdicts, after a cursor, at most
@@ -55,15 +59,7 @@ public interface IConsultationPrivacy : IGrainWithStringKey
     [Alias("searchable-parts")]
     Task<ImmutableArray<SearchablePart>> ListSearchableParts(Caller by, CancellationToken cancellation);
 
-    /// <summary>
-    /// True if each of these words is in one of the <see cref="ListSearchableParts"/>.
-    /// </summary>
-    [Alias("contains-words")]
-    Task<bool> ContainsWords(Caller by, string words, CancellationToken cancellation);
-
-    /// <summary>
-    /// The parts that the caller may search and that have all these words; without words, all of them.
-    /// </summary>
-    [Alias("find-parts-with-words")]
-    Task<ImmutableArray<TextPart>> ListPartsWithWords(Caller by, string words, CancellationToken cancellation);
+    /// <summary>Searches the <see cref="ListSearchableParts"/>. Without words, all of them match.</summary>
+    [Alias("get-word-matches")]
+    Task<WordMatches> GetWordMatches(Caller by, string words, CancellationToken cancellation);
 }

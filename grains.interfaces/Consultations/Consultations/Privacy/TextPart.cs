@@ -59,3 +59,9 @@ public sealed partial record TextPart(TextPartKind Kind, int? Number = null, Org
 /// <param name="Texts">Its titles and bodies. Erased ones are empty.</param>
 [GenerateSerializer, Immutable, Alias("searchable-part")]
 public sealed partial record SearchablePart(TextPart Part, ImmutableArray<string> Texts);
+
+/// <summary>The result of a search in one joint text.</summary>
+/// <param name="HasAllWords">True if each word is in some part, not necessarily in the same.</param>
+/// <param name="Parts">The parts that have all the words.</param>
+[GenerateSerializer, Immutable, Alias("word-matches")]
+public sealed partial record WordMatches(bool HasAllWords, ImmutableArray<TextPart> Parts);

@@ -10,7 +10,11 @@ public interface IConsultationSubmission : IGrainWithStringKey
     /// announced at once.
     /// </summary>
     [Alias("submit")]
-    Task<Outcome<SubmissionView>> SubmitResponse(Command command, NewSubmission submission, CancellationToken cancellation);
+    Task<Outcome<SubmissionView>> SubmitResponse(
+        Command command,
+        NewSubmission submission,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Deletes the fixed file, so that the work goes on. Its contact person stays. For the lead. Idempotent.
@@ -19,15 +23,8 @@ public interface IConsultationSubmission : IGrainWithStringKey
     Task<Outcome<ResponseView>> DiscardUnsentFile(Command command, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns the contact person of a reopened response, whom the next file names unless it is given another. Null if
-    /// there is none, and for all but the lead.
-    /// </summary>
-    [Alias("find-kept-contact")]
-    Task<ResponseContact?> GetRetainedContact(Caller by, CancellationToken cancellation);
-
-    /// <summary>
-    /// Updates the details of how the response was sent and received. <paramref name="basedOn"/> is the consultation's
-    /// expected revision, or null for any.
+    /// Updates the details of how the response was sent and received, and its outcome.
+    /// <paramref name="basedOn"/> is the consultation's expected revision, or null for any.
     /// </summary>
     [Alias("change-submission")]
     Task<Outcome<SubmissionView>> ChangeSubmission(
@@ -38,16 +35,11 @@ public interface IConsultationSubmission : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Records which of the response's proposals were adopted; replaces what was recorded before.
-    /// <paramref name="basedOn"/> is the consultation's expected revision, or null for any.
+    /// Returns the contact person of a reopened response, whom the next file names unless it is given another. Null if
+    /// there is none, and for all but the lead.
     /// </summary>
-    [Alias("record-outcome")]
-    Task<Outcome<SubmissionView>> RecordOutcome(
-        Command command,
-        long? basedOn,
-        ImmutableArray<OutcomePoint> points,
-        CancellationToken cancellation
-    );
+    [Alias("find-kept-contact")]
+    Task<ResponseContact?> GetRetainedContact(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Renders the text and its signatories as a file. For participants, and for everybody after submission. Equal

@@ -127,7 +127,7 @@ public sealed partial record SubmissionChange(
     [Id(0)]
     public DateTimeOffset? SentAt { get; init; }
 
-    /// <summary>The outcome of all its proposals, as in <see cref="IConsultationSubmission.RecordOutcome"/>.</summary>
+    /// <summary>Which of its proposals were adopted. It replaces what was recorded before; null keeps that.</summary>
     [Id(1)]
     public ImmutableArray<OutcomePoint>? Outcome { get; init; }
 
@@ -144,6 +144,10 @@ public sealed partial record SubmissionChange(
     /// <summary>True if the sender says that the file is not sent. That cannot be undone, so a sent one refuses it.</summary>
     [Id(4)]
     public bool IsStillUnsent { get; init; }
+
+    /// <summary>A change of only the <see cref="Outcome"/>.</summary>
+    public static SubmissionChange OfOutcome(ImmutableArray<OutcomePoint> points) =>
+        new(Channel: null, Receipt: null, Reference: null, PublishedUrl: null) { Outcome = points };
 }
 
 /// <summary>The outcome of a request in a response.</summary>

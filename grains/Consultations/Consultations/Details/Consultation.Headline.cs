@@ -30,15 +30,18 @@ internal sealed partial record Consultation
         ImmutableArray<string> texts
     )
     {
+        var unerased = texts.RemoveAll(Response.RedactedHashes.Contains);
         Decision<ConsultationEvent> decision = Response.CheckCanRedact(by) switch
         {
             { } refusal => refusal,
             _ when redaction.Part != ResponsePart.Title => Response.Redact(by, redaction, texts),
             _ when !IsOpEd => ConsultationRefusals.NoSuchText,
             _ when Response.State != ResponseState.Submitted => ConsultationRefusals.TextStillStands,
-            _ => EraseTitle(texts.RemoveAll(Response.RedactedHashes.Contains), redaction.Reason),
+            _ => EraseTitle(unerased, redaction.Reason),
         };
-        return decision.WithFallbackRefusal(CommandTextFields.RedactionReason.Check(redaction.Reason));
+        return decision
+            .WithFallbackRefusal(CommandTextFields.RedactionReason.Check(redaction.Reason))
+            .Erasing(unerased);
     }
 
     /// <summary>

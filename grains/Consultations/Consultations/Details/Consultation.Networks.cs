@@ -17,7 +17,7 @@ internal sealed partial record Consultation
     [JsonIgnore]
     public OrganisationId ResponsibleCentre => Response.IsBegun ? Response.Lead : Owner;
 
-    public Decision<ConsultationEvent> RemoveNetwork(NetworkId network, string reasonHash)
+    public Decision<ConsultationEvent> RemoveNetwork(NetworkId network, StoredText reason)
     {
         if (RemovedFrom.HasNetwork(network))
         {
@@ -26,7 +26,7 @@ internal sealed partial record Consultation
 
         return Profile.Network != network
             ? NetworkRefusals.NoSuchItem
-            : new ConsultationNetworkRemoved(network, reasonHash);
+            : Decision.Of<ConsultationEvent>(new ConsultationNetworkRemoved(network, reason.Hash)).Storing(reason);
     }
 
     public Decision<ConsultationEvent> AcknowledgeNetworkRemoval(Caller by, NetworkId network, string stream) =>

@@ -12,14 +12,16 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         CancellationToken cancellation
     )
     {
-        ConsultationContext context = new(await GrainFactory.CentreQueries.ListUnknownIds([consultation.Owner], cancellation))
+        var nonCentres = await GrainFactory.CentreQueries.ListUnknownIds([consultation.Owner], cancellation);
+        ConsultationContext context = new(nonCentres)
         {
             ClosedCentres = await GrainFactory.ClosedAmong([consultation.Owner], command.By, cancellation),
             NamesForbiddenNetwork = await IsForbiddenNetwork(consultation.Profile.Network, command.By, cancellation),
         };
-        return await RecordAndViewConsultation(
+        return await Execute(
             command,
             it => it.Register(command.By, consultation, context, Clock.Now()),
+            BuildView,
             cancellation
         );
     }
@@ -36,20 +38,14 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
             IsNationalCoordinator = await IsNationalCoordinator(command.By, cancellation),
             NamesForbiddenNetwork = await IsForbiddenNetwork(change.Network, command.By, cancellation),
         };
-        var mayRemoveDocuments = change.Documents is not null && !Committed.IsHiddenFrom(command.By);
-        var outcome = mayRemoveDocuments
-            ? await RecordAndErase(command, Decide, PlanErasure, it => it.Revision, cancellation)
-            : await Record(command, Decide, cancellation);
-        await Outbox.DispatchAndWaitBriefly(Deliver, cancellation);
-        return await outcome.Then(it => BuildView(it, command.By, cancellation));
-
-        Decision<ConsultationEvent> Decide(Consultation consultation) =>
-            consultation.Change(command.By, basedOn, change, Clock.Now(), context);
-
-        Task<ErasurePlan<ConsultationEvent>> PlanErasure(
-            Consultation before,
-            ImmutableArray<ConsultationEvent> events
-        ) => DocumentErasure.Plan(Journal, before, events, cancellation);
+        return await Execute(
+            command,
+            it => it.Change(command.By, basedOn, change, Clock.Now(), context),
+            BuildView,
+            cancellation,
+            CommandOptions.WaitsForOutbox,
+            DocumentErasure.SearchFor(change, command.By, Journal, cancellation)
+        );
     }
 
     public async Task<Outcome<ConsultationView>> Open(Command command, CancellationToken cancellation)
@@ -60,29 +56,29 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
             IsNationalCoordinator = await IsNationalCoordinator(command.By, cancellation),
             ClosedCentres = await GrainFactory.ClosedAmong(opener, command.By, cancellation),
         };
-        return await RecordAndViewConsultation(command, it => it.Open(command.By, Clock.Now(), context), cancellation);
+        return await Execute(command, it => it.Open(command.By, Clock.Now(), context), BuildView, cancellation);
     }
 
     public Task<Outcome<ConsultationView>> Close(Command command, CancellationToken cancellation) =>
-        RecordAndViewConsultation(command, it => it.Close(command.By), cancellation);
+        Execute(command, it => it.Close(command.By), BuildView, cancellation);
 
     public Task<Outcome<ConsultationView>> SetCancelled(
         Command command,
         bool isCancelled,
         CancellationToken cancellation
-    ) => RecordAndViewConsultation(command, it => it.SetCancelled(command.By, isCancelled), cancellation);
+    ) => Execute(command, it => it.SetCancelled(command.By, isCancelled), BuildView, cancellation);
 
     public Task<Outcome<ConsultationView>> DeclineToRespond(
         Command command,
         OrganisationId centre,
         CancellationToken cancellation
-    ) => RecordAndViewConsultation(command, it => it.DeclineToRespond(command.By, centre), cancellation);
+    ) => Execute(command, it => it.DeclineToRespond(command.By, centre), BuildView, cancellation);
 
     public Task<Outcome<ConsultationView>> WithdrawDecline(
         Command command,
         OrganisationId centre,
         CancellationToken cancellation
-    ) => RecordAndViewConsultation(command, it => it.WithdrawDecline(command.By, centre), cancellation);
+    ) => Execute(command, it => it.WithdrawDecline(command.By, centre), BuildView, cancellation);
 
     public async Task<Outcome<ResponseView>> BeginResponse(
         Command command,
@@ -90,56 +86,79 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         CancellationToken cancellation
     )
     {
-        var notCentres = await FindIneligibleParticipants(response, cancellation);
-        var coordinates = await IsNationalCoordinator(command.By, cancellation);
-        var written = new List<(Section? Section, StoredText? Text, Refusal? Refusal)>();
-        foreach (var (i, section) in response.Sections.Index())
-        {
-            written.Add(await PrepareSection(i + 1, section, command.By, cancellation));
-        }
-
-        var accessRefusal = CheckCanRead(command.By) ?? Committed.CheckOwner(command.By, coordinates);
+        var context = await GatherContext(response, command.By, cancellation);
+        var (sections, invalidSection) = await PrepareFirstSections(response, command.By, cancellation);
         var (_, message, invalidMessage) = ResponseTexts.NormaliseTextForStorage(response.Message);
-        var refusal = written.FirstOrDefault(it => it.Refusal is not null).Refusal ?? accessRefusal ?? invalidMessage;
-        if (refusal is not null)
+        var (consultation, _) = await Read(cancellation);
+        var accessRefusal = consultation.CheckCanPrepareResponse(command.By, context.IsNationalCoordinator);
+        if ((invalidSection ?? accessRefusal ?? invalidMessage) is { } refusal)
         {
             return refusal;
         }
 
-        var sections = await Task.WhenAll(written.Select(it => findings.ScanForSaving(Id, it.Section!, it.Text!.Body)));
-        ConsultationContext context = new(notCentres, coordinates)
-        {
-            ClosedCentres = await GrainFactory.ClosedAmong(
-                [response.Lead, .. response.Centres],
-                command.By,
-                cancellation
-            ),
-            NamesForbiddenNetwork = await IsForbiddenNetwork(response.Change?.Network, command.By, cancellation),
-        };
-        return await RecordAndViewResponse(
+        var scanned = await Task.WhenAll(sections.Select(it => findings.ScanForSaving(Id, it.Section, it.Text.Body)));
+        FirstDraft draft = new([.. scanned], [.. sections.Select(it => it.Text)], message.FirstOrDefault());
+        return await Execute(
             command,
-            it =>
-                it.BeginResponse(command.By, response, context, [.. sections], Clock.Now())
-                    .Then(events => CommentsFor(it, command).WriteToAllAfter(events, message.FirstOrDefault())),
-            ExtrasWithTexts([.. message, .. written.Select(section => section.Text!).DistinctBy(text => text.Hash)]),
+            it => it.BeginResponseWithDraft(command.By, response, context, draft, Clock.Now()),
+            BuildResponseView,
             cancellation
         );
     }
 
-    public Task<Outcome<ResponseView>> AbandonResponse(
+    public async Task<Outcome<ResponseView>> AbandonResponse(
         Command command,
         string reason,
         CancellationToken cancellation
-    ) => RecordWithReason(command, reason, (it, hash) => it.Response.Abandon(command.By, reason, hash!), cancellation);
+    )
+    {
+        var (_, stored, invalid) = ResponseTexts.NormaliseTextForStorage(reason);
+        return invalid
+            ?? await Execute(
+                command,
+                it => it.AbandonResponse(command.By, reason, stored[0]),
+                BuildResponseView,
+                cancellation
+            );
+    }
 
-    private async Task<Outcome<ConsultationView>> RecordAndViewConsultation(
-        Command command,
-        Func<Consultation, Decision<ConsultationEvent>> decide,
+    private async Task<ConsultationContext> GatherContext(
+        NewResponse response,
+        Caller by,
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(command, decide, cancellation);
-        return await outcome.Then(it => BuildView(it, command.By, cancellation));
+        // Only a centre can lead. Centres and member organisations can take part.
+        var unknownLead = await GrainFactory.CentreQueries.ListUnknownIds([response.Lead], cancellation);
+        var unknown = await GrainFactory.MemberQueries.ListUnknownIds([.. response.Centres.Distinct()], cancellation);
+        return new([.. unknownLead.Union(unknown)])
+        {
+            IsNationalCoordinator = await IsNationalCoordinator(by, cancellation),
+            ClosedCentres = await GrainFactory.ClosedAmong([response.Lead, .. response.Centres], by, cancellation),
+            NamesForbiddenNetwork = await IsForbiddenNetwork(response.Change?.Network, by, cancellation),
+        };
+    }
+
+    /// <summary>The sections with their texts, or the refusal of the first invalid one.</summary>
+    private async Task<(List<(Section Section, StoredText Text)> Sections, Refusal? Refusal)> PrepareFirstSections(
+        NewResponse response,
+        Caller by,
+        CancellationToken cancellation
+    )
+    {
+        List<(Section, StoredText)> sections = [];
+        foreach (var (index, request) in response.Sections.Index())
+        {
+            var (section, text, refusal) = await PrepareSection(index + 1, request, by, cancellation);
+            if (refusal is not null)
+            {
+                return ([], refusal);
+            }
+
+            sections.Add((section!, text!));
+        }
+
+        return (sections, null);
     }
 
     /// <summary>True for a new network in which the caller cannot publish.</summary>
@@ -152,16 +171,5 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
 
         var poster = by.Organisation ?? Committed.Owner;
         return !await GrainFactory.MayAddNetworks(by, poster, [namedNetwork], cancellation);
-    }
-
-    /// <summary>Only a centre can lead. Centres and member organisations can take part.</summary>
-    private async Task<ImmutableArray<OrganisationId>> FindIneligibleParticipants(
-        NewResponse response,
-        CancellationToken cancellation
-    )
-    {
-        var notLeading = await GrainFactory.CentreQueries.ListUnknownIds([response.Lead], cancellation);
-        var unknown = await GrainFactory.MemberQueries.ListUnknownIds([.. response.Centres.Distinct()], cancellation);
-        return [.. notLeading.Union(unknown)];
     }
 }

@@ -4,35 +4,30 @@ namespace NetworkBackend.Consultations;
 
 internal sealed partial class ConsultationGrain
 {
-    public async Task<Outcome<NetworkRemoval>> RemoveNetwork(
+    public Task<Outcome<NetworkRemoval>> RemoveNetwork(
         Command command,
         NetworkRemoval removal,
         CancellationToken cancellation
     )
     {
-        var outcome = await GrainFactory.RemoveFromNetwork(command.By, removal, Remove, cancellation);
-        await Outbox.DispatchAndWaitBriefly(Deliver, cancellation);
-        return outcome;
+        const CommandOptions Options = CommandOptions.SkipsEmptyCommand | CommandOptions.WaitsForOutbox;
+        return GrainFactory.RemoveFromNetwork(command.By, removal, Remove, cancellation);
 
         Task<Outcome<Versioned<Consultation>>> Remove(StoredText reason) =>
-            Record(
-                command,
-                it => it.RemoveNetwork(removal.Network, reason.Hash),
-                AppendExtras.SkipIfNoEvents with
-                {
-                    Texts = [reason],
-                },
-                cancellation
-            );
+            Execute(command, it => it.RemoveNetwork(removal.Network, reason), cancellation, Options);
     }
 
-    public async Task<Refusal?> AcknowledgeNetworkRemoval(Command command, NetworkId network, CancellationToken cancellation)
+    public async Task<Refusal?> AcknowledgeNetworkRemoval(
+        Command command,
+        NetworkId network,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await Record(
+        var outcome = await Execute(
             command,
             it => it.AcknowledgeNetworkRemoval(command.By, network, Journal.Stream),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
         );
         return outcome.Refusal;
     }

@@ -1,5 +1,3 @@
-using NetworkBackend.Shared.Texts;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>
@@ -8,18 +6,25 @@ namespace NetworkBackend.Consultations;
 /// </summary>
 internal static class DocumentErasure
 {
-    public static async Task<ErasurePlan<ConsultationEvent>> Plan(
+    /// <summary>Null if the change cannot remove a document.</summary>
+    public static ErasureSearch<Consultation, ConsultationEvent>? SearchFor(
+        ConsultationChange change,
+        Caller by,
         IJournal<Consultation, ConsultationEvent> journal,
-        Consultation before,
-        ImmutableArray<ConsultationEvent> events,
         CancellationToken cancellation
     )
     {
-        var losesDocument = before.Profile.Documents.Except(before.With(events).Profile.Documents).Any();
-        var hashes = losesDocument ? await FindStoredLists(journal, cancellation) : [];
-        return hashes.IsEmpty
-            ? new(Decision.AlreadySo, AppendExtras.None)
-            : new(ResponseRedacted.ForDocuments(hashes), ErasedTexts.ErasureAppendExtras(journal.Stream, hashes));
+        var mayRemoveDocuments = change.Documents is not null && !journal.LastCommit.State.IsHiddenFrom(by);
+        return mayRemoveDocuments ? new(Plan, BasisOf: it => it.Revision) : null;
+
+        async Task<Decision<ConsultationEvent>> Plan(Consultation before, ImmutableArray<ConsultationEvent> events)
+        {
+            var losesDocument = before.Profile.Documents.Except(before.With(events).Profile.Documents).Any();
+            var hashes = losesDocument ? await FindStoredLists(journal, cancellation) : [];
+            return hashes.IsEmpty
+                ? Decision.AlreadySo
+                : Decision.Of<ConsultationEvent>(ResponseRedacted.ForDocuments(hashes)).Erasing(hashes);
+        }
     }
 
     /// <summary>True if a restore has erased the current documents, whose correction came after the backup.</summary>

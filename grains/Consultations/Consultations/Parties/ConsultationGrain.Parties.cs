@@ -1,33 +1,44 @@
 using NetworkBackend.Centres;
-using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Consultations;
 
 /// <summary>The organisations that take part in a response, lead it and speak for it.</summary>
 internal sealed partial class ConsultationGrain : IConsultationParties
 {
-    public Task<Outcome<ResponseView>> AddParty(
+    public async Task<Outcome<ResponseView>> AddParties(
         Command command,
-        OrganisationId party,
+        NewParties request,
         CancellationToken cancellation
-    ) => RecordNewParties(command, [party], tellsOnlyAdded: false, cancellation);
+    )
+    {
+        var (consultation, _) = await Read(cancellation);
+        if (consultation.CheckCanReadResponse(command.By) is { } refusal)
+        {
+            return refusal;
+        }
 
-    public Task<Outcome<ResponseView>> AddParties(
-        Command command,
-        NewParties parties,
-        CancellationToken cancellation
-    ) =>
-        RecordNewParties(
-            command,
-            [.. parties.Organisations.Except(Committed.Response.Parties)],
-            tellsOnlyAdded: true,
-            cancellation
-        );
+        var parties = consultation.Response.OrganisationsToAdd(request);
+        var unknown = await GrainFactory.MemberQueries.ListUnknownIds(parties, cancellation);
+        var closed = await GrainFactory.ClosedAmong(parties, command.By, cancellation);
+        var lead = Committed.Response.Lead;
+        var leadCentre = await GrainFactory.Centre(lead).Get(cancellation);
+        NewPartyContext context = new(unknown, lead, leadCentre.Value?.Closing?.Successor)
+        {
+            NotifiesOnlyAddedParties = !request.NotifiesAllParties,
+        };
+        return await Execute(command, Decide, BuildResponseView, cancellation);
+
+        Decision<ConsultationEvent> Decide(Consultation state)
+        {
+            var work = WorkContextFor(state, command) with { ClosedCentres = closed };
+            return state.AddParties(work, parties, context);
+        }
+    }
 
     public async Task<Refusal?> RemoveParty(Command command, OrganisationId party, CancellationToken cancellation)
     {
         var authors = await ResponseAuthors.Read(readModel, Id, Committed.Response, cancellation);
-        var outcome = await Record(command, it => it.RemoveParty(command.By, party, authors), cancellation);
+        var outcome = await Execute(command, it => it.RemoveParty(command.By, party, authors), cancellation);
         return outcome.Refusal;
     }
 
@@ -37,32 +48,25 @@ internal sealed partial class ConsultationGrain : IConsultationParties
         CancellationToken cancellation
     )
     {
-        var missing = await GrainFactory.CentreQueries.ListUnknownIds([lead], cancellation);
+        var isCentre = await IsCentre(lead, cancellation);
         var closed = await GrainFactory.ClosedAmong([lead], command.By, cancellation);
-        return await RecordAndViewResponse(
-            command,
-            state =>
-                state.Response.HandOverLead(
-                    WorkContextFor(state, command) with
-                    {
-                        ClosedCentres = closed,
-                    },
-                    lead,
-                    isCentre: missing.IsEmpty
-                ),
-            AppendExtras.None,
-            cancellation
-        );
+        return await Execute(command, Decide, BuildResponseView, cancellation);
+
+        Decision<ConsultationEvent> Decide(Consultation state)
+        {
+            var work = WorkContextFor(state, command) with { ClosedCentres = closed };
+            return state.Response.HandOverLead(work, lead, isCentre);
+        }
     }
 
     public Task InheritLead(OrganisationId closed, OrganisationId successor, CancellationToken cancellation)
     {
         Command command = new(Caller.System, $"{Id}:inherit:{closed}@{Journal.LastCommit.Version}", "");
-        return Record(
+        return Execute(
             command,
             it => it.Response.InheritLead(closed, successor),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
         );
     }
 
@@ -70,13 +74,7 @@ internal sealed partial class ConsultationGrain : IConsultationParties
         Command command,
         ImmutableArray<OrganisationId> speakers,
         CancellationToken cancellation
-    ) =>
-        RecordAndViewResponse(
-            command,
-            it => it.Response.ChooseSpeakers(command.By, speakers),
-            AppendExtras.None,
-            cancellation
-        );
+    ) => Execute(command, it => it.Response.ChooseSpeakers(command.By, speakers), BuildResponseView, cancellation);
 
     public Task<Outcome<ResponseView>> AcknowledgePartyChanges(
         Command command,
@@ -84,30 +82,30 @@ internal sealed partial class ConsultationGrain : IConsultationParties
         int count,
         CancellationToken cancellation
     ) =>
-        RecordAndViewResponse(
+        Execute(
             command,
             it => it.Response.AcknowledgePartyChanges(command.By, party, count),
-            AppendExtras.None,
+            BuildResponseView,
             cancellation
         );
 
     public async Task<Outcome<ResponseLead>> GetLead(Caller by, CancellationToken cancellation)
     {
-        if (CheckCanRead(by) is { } unknown)
+        var (consultation, _) = await Read(cancellation);
+        if (consultation.CheckCanRead(by) is { } refusal)
         {
-            return unknown;
+            return refusal;
         }
 
-        var isOfCentre =
-            by.Organisation is { } ownOrganisation
-            && (await GrainFactory.CentreQueries.ListUnknownIds([ownOrganisation], cancellation)).IsEmpty;
-        return Committed.Response.LeadShownTo(by, isOfCentre);
+        var isOfCentre = by.Organisation is { } organisation && await IsCentre(organisation, cancellation);
+        return consultation.Response.LeadShownTo(by, isOfCentre);
     }
 
     public async Task<ImmutableArray<OrganisationId>> ListRemovableParties(Caller by, CancellationToken cancellation)
     {
-        var response = Committed.Response;
-        var refusal = CheckCanReadResponse(by) ?? response.CheckCanChangeParties(by);
+        var (consultation, _) = await Read(cancellation);
+        var response = consultation.Response;
+        var refusal = consultation.CheckCanReadResponse(by) ?? response.CheckCanChangeParties(by);
         if (refusal is not null)
         {
             return [];
@@ -123,77 +121,16 @@ internal sealed partial class ConsultationGrain : IConsultationParties
         CancellationToken cancellation
     )
     {
-        if (CheckCanReadResponse(by) is { } refusal)
-        {
-            return refusal;
-        }
-
-        var commit = Journal.LastCommit;
-        var consultation = commit.State;
-        var contributions = await Contributions.Read(readModel, Id, consultation.Response, cancellation);
-        var unanswered = contributions.WaitingFor(organisation);
-        PartyDiscussion ownDiscussion = new(
-            unanswered,
-            HasReplied: contributions.ReplyOf(organisation) != FeedbackReply.Pending
-        );
-        var steps = ResponseTasks.ForParty(consultation, organisation, ownDiscussion, Clock.Now());
-        if (organisation == consultation.Response.Lead && !steps.IsEmpty)
-        {
-            var since = await EventsSinceLeadActed.Read(
-                readModel,
-                Journal.Stream,
-                commit.Version,
-                organisation,
-                cancellation
-            );
-
-            // If a program wrote the draft, its findings are news to the lead's staff.
-            var isProgramsDraft = consultation.Response is { WaitsForReview: true, State: ResponseState.Drafting };
-            steps =
-            [
-                .. steps.Select(it =>
-                    isProgramsDraft && it.Type == TaskTypes.Findings ? it : since.WithCauseOfStep(it)
-                ),
-            ];
-        }
-
-        return new ResponseSteps(steps)
-        {
-            PartyChanges = consultation.Response.ChangesUnseenBy(organisation),
-            Replaced =
-            [
-                .. consultation
-                    .Response.UnseenReplacedTexts.Where(one => one.Of == organisation)
-                    .Select(one => new ReplacedText(one.Section, one.Version, one.By)),
-            ],
-        };
+        var current = await Read(cancellation);
+        NextSteps steps = new(readModel, Id, Journal.Stream, current);
+        return current.State.CheckCanReadResponse(by) is { } refusal
+            ? refusal
+            : await steps.ReadFor(organisation, Clock.Now(), cancellation);
     }
 
-    private async Task<Outcome<ResponseView>> RecordNewParties(
-        Command command,
-        ImmutableArray<OrganisationId> parties,
-        bool tellsOnlyAdded,
-        CancellationToken cancellation
-    )
+    private async Task<bool> IsCentre(OrganisationId organisation, CancellationToken cancellation)
     {
-        if (CheckCanReadResponse(command.By) is { } refusal)
-        {
-            return refusal;
-        }
-
-        var missing = await GrainFactory.MemberQueries.ListUnknownIds(parties, cancellation);
-        var closed = await GrainFactory.ClosedAmong(parties, command.By, cancellation);
-        var lead = Committed.Response.Lead;
-        var leadCentre = await GrainFactory.Centre(lead).Get(cancellation);
-        NewPartyContext context = new(missing, lead, leadCentre.Value?.Closing?.Successor)
-        {
-            NotifiesOnlyAddedParties = tellsOnlyAdded,
-        };
-        return await RecordAndViewResponse(
-            command,
-            it => it.AddParties(WorkContextFor(it, command) with { ClosedCentres = closed }, parties, context),
-            AppendExtras.None,
-            cancellation
-        );
+        var unknown = await GrainFactory.CentreQueries.ListUnknownIds([organisation], cancellation);
+        return unknown.IsEmpty;
     }
 }

@@ -35,6 +35,10 @@ internal sealed partial record JointResponse
     /// <summary>Why the caller cannot change who takes part, leads or speaks; null if they can.</summary>
     public Refusal? CheckCanChangeParties(Caller by) => CheckIsLead(by) ?? SubmittedOrFixedRefusal;
 
+    /// <summary>A choice from a list can include parties, by their network. They are left out before any check.</summary>
+    public ImmutableArray<OrganisationId> OrganisationsToAdd(NewParties request) =>
+        request.NotifiesAllParties ? request.Organisations : [.. request.Organisations.Except(Parties)];
+
     public Decision<ConsultationEvent> AddParty(
         ResponseWorkContext work,
         OrganisationId party,

@@ -57,12 +57,9 @@ internal sealed partial record JointResponse
             : decision.WithFallbackRefusal(decision.Events.IsEmpty ? ConsultationRefusals.FindingsOpen : null);
     }
 
-    /// <summary>True if a request only confirms findings, because others still hold it up.</summary>
-    public bool LeavesFindingsOpen(SigningRequest request)
-    {
-        var open = CurrentSections.SelectMany(it => it.Findings).Select(it => it.Id).Except(ConfirmedFindings);
-        return !AcceptsVerdicts && open.Except(request.Confirmed).Any();
-    }
+    /// <summary>After a request for signatures: it has only confirmed findings if others still hold it up.</summary>
+    public Refusal? CheckSigningHasBegun() =>
+        State == ResponseState.Drafting ? ConsultationRefusals.FindingsOpen : null;
 
     public static Refusal? CheckCanPreviewStatement(Caller by, OrganisationId party) =>
         by.MayLead(party) ? null : ConsultationRefusals.NotALeader;

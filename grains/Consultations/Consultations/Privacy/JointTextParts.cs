@@ -35,23 +35,13 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
         return inventory;
     }
 
-    /// <inheritdoc cref="IConsultationPrivacy.ContainsWords"/>
-    public async Task<bool> ContainsWords(Caller by, string words, CancellationToken cancellation)
-    {
-        var parts = await ReadParts(by, cancellation);
-        return ContainsAllWords([.. parts.SelectMany(it => it.Texts)], words);
-    }
-
-    /// <inheritdoc cref="IConsultationPrivacy.ListPartsWithWords"/>
-    public async Task<ImmutableArray<TextPart>> FindPartsWithWords(
-        Caller by,
-        string words,
-        CancellationToken cancellation
-    )
+    /// <inheritdoc cref="IConsultationPrivacy.GetWordMatches"/>
+    public async Task<WordMatches> Search(Caller by, string words, CancellationToken cancellation)
     {
         var parts = await ReadParts(by, needsAllTexts: words.Length > 0, cancellation);
+        var hasAllWords = ContainsAllWords([.. parts.SelectMany(it => it.Texts)], words);
         var foundParts = parts.Where(it => ContainsAllWords(it.Texts, words)).Select(it => it.Part);
-        return [.. foundParts.OrderBy(it => it.Kind).ThenBy(it => it.Number)];
+        return new(hasAllWords, [.. foundParts.OrderBy(it => it.Kind).ThenBy(it => it.Number)]);
     }
 
     private static bool ContainsAllWords(ImmutableArray<string> searched, string words) =>

@@ -1,5 +1,4 @@
 using NetworkBackend.Centres;
-using NetworkBackend.Formats.Diff;
 
 namespace NetworkBackend.Consultations;
 
@@ -18,20 +17,16 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
             return invalid;
         }
 
-        // No erasure would reach a text that was stored without its event.
-        message = Committed.Response.LeavesFindingsOpen(request) ? [] : message;
-        var outcome = await RecordAndViewResponse(
+        var outcome = await Execute(
             command,
-            it =>
-                it.Response.ConfirmFindingsAndBeginSigning(WorkContextFor(it, command), request)
-                    .Then(events => FeedbackFor(it, command).SetReplyDateAfter(events, request.ReplyBy))
-                    .Then(events => CommentsFor(it, command).WriteToAllAfter(events, message.FirstOrDefault())),
-            ExtrasWithTexts(message),
+            it => it.RequestSignatures(WorkContextFor(it, command), request, message.FirstOrDefault()),
             cancellation
         );
 
         // If findings hold the signing, the confirmations stay recorded.
-        return outcome.Value?.State == ResponseState.Drafting ? ConsultationRefusals.FindingsOpen : outcome;
+        return outcome.Value?.State.Response.CheckSigningHasBegun() is { } refusal
+            ? refusal
+            : await outcome.Then(it => BuildResponseView(it, command.By, cancellation));
     }
 
     public async Task<Outcome<ResponseView>> GiveVerdict(
@@ -41,73 +36,35 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
         CancellationToken cancellation
     )
     {
-        var (words, storedTexts, invalid) = ResponseTexts.NormaliseTextForStorage(verdict.Text);
-        var refusal = invalid
-            ?? CheckCanRead(command.By)
-            ?? Committed.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow());
-        if (refusal is not null)
+        var (_, stored, invalid) = ResponseTexts.NormaliseTextForStorage(verdict.Text);
+        var (consultation, _) = await Read(cancellation);
+        if ((invalid ?? consultation.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow())) is { } refusal)
         {
             return refusal;
         }
 
-        // Stored texts are salted. An unchanged statement keeps its hash, so that a repeated verdict changes nothing.
-        var before = Committed.Response.Verdicts.FirstOrDefault(it => it.Centre == centre)?.TextHash;
-        if (words is not null && before is not null && await texts.ReadText(before, cancellation) == words)
-        {
-            storedTexts = [];
-        }
+        var statement = stored is [var text] ? await PrepareStatement(centre, text, cancellation) : null;
+        var signers = Consultation.NewSigners(verdict, centre);
+        var closed = await GrainFactory.ClosedAmong(signers, command.By, cancellation);
+        return await Execute(command, Decide, BuildResponseView, cancellation);
 
-        var read = verdict
-            .Hashes.OrderBy(it => it.Number)
-            .Select(it => new SignedSection(it.Number, Version: 0, it.Hash))
-            .ToImmutableArray();
-        CentreVerdict givenVerdict = new(
-            centre,
-            verdict.Verdict,
-            [.. verdict.Except.Distinct().Order()],
-            words is null ? null : storedTexts.FirstOrDefault()?.Hash ?? before,
-            read,
-            verdict.At?.ToUniversalTime() ?? Clock.Now()
-        )
+        Decision<ConsultationEvent> Decide(Consultation state)
         {
-            IsBackdated = verdict.At is not null,
-            Findings = words is null ? [] : await findings.ScanForSaving(Id, centre, words),
-        };
-        var closed = await GrainFactory.ClosedAmong(
-            Consultation.IsSignatureGivenNow(verdict) ? [centre] : [],
-            command.By,
-            cancellation
-        );
-        return await RecordAndViewResponse(
+            var work = WorkContextFor(state, command) with { ClosedCentres = closed };
+            return state.GiveVerdictAndConfirmFindings(work, centre, verdict, statement);
+        }
+    }
+
+    public Task<Outcome<ResponseView>> ReturnToDrafting(Command command, string reason, CancellationToken cancellation)
+    {
+        var (_, stored, invalid) = ResponseTexts.NormaliseTextForStorage(reason);
+        return Execute(
             command,
-            it =>
-                it.GiveVerdictAndConfirmFindings(
-                    WorkContextFor(it, command) with
-                    {
-                        ClosedCentres = closed,
-                    },
-                    verdict,
-                    givenVerdict,
-                    words
-                ),
-            ExtrasWithTexts([.. storedTexts.Select(ConsultationSearch.WithTerms)]),
+            it => it.ReturnToDrafting(WorkContextFor(it, command), reason, stored.FirstOrDefault(), invalid),
+            BuildResponseView,
             cancellation
         );
     }
-
-    public Task<Outcome<ResponseView>> ReturnToDrafting(
-        Command command,
-        string reason,
-        CancellationToken cancellation
-    ) =>
-        Committed.Response.FixedFile is null
-            ? RecordWithReason(
-                command,
-                reason,
-                (it, hash) => it.Reopen(command.By, reason, hash!, Clock.Now()),
-                cancellation
-            )
-            : DiscardUnsentFile(command, cancellation);
 
     public async Task<Outcome<ChangesSinceReading>> GetChangesSinceReading(
         Caller by,
@@ -115,15 +72,11 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
         CancellationToken cancellation
     )
     {
-        if (CheckCanReadResponse(by) is { } refusal)
-        {
-            return refusal;
-        }
-
-        UnreadChanges changes = new(readModel, texts, Id, Committed.Response);
-        return Committed.Response.FindVerdictOf(party) is { } verdict
-            ? await changes.FindSinceVerdict(verdict, cancellation)
-            : await changes.FindSinceReply(Journal.Stream, party, cancellation);
+        var (consultation, _) = await Read(cancellation);
+        UnreadChanges changes = new(readModel, texts, Id, consultation.Response);
+        return consultation.CheckCanReadResponse(by) is { } refusal
+            ? refusal
+            : await changes.FindFor(party, Journal.Stream, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<SectionDifference>>> ListDifferencesSinceVerdict(
@@ -132,32 +85,24 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
         CancellationToken cancellation
     )
     {
-        if (CheckCanReadResponse(by) is { } refusal)
-        {
-            return refusal;
-        }
+        var (consultation, _) = await Read(cancellation);
+        UnreadChanges changes = new(readModel, texts, Id, consultation.Response);
+        return consultation.CheckCanReadResponse(by) ?? await changes.ListDifferencesSinceVerdict(centre, cancellation);
+    }
 
-        var response = Committed.Response;
-        if (response.FindVerdictOf(centre) is not { } verdict)
-        {
-            return ConsultationRefusals.NoVerdictGiven;
-        }
-
-        var differences = ImmutableArray.CreateBuilder<SectionDifference>();
-        foreach (var number in response.LapsedSectionsOf(verdict with { IsForEarlierHeadline = false }))
-        {
-            var current = response.Sections[number - 1];
-            var read = verdict.Read.FirstOrDefault(it => it.Number == number) is { } previousSection
-                ? await SectionHistory.ReadVersion(readModel, Id, number, previousSection.Version, cancellation)
-                : null;
-            var before = read is null ? "" : await ReadTextCoveredBySignature(read, cancellation);
-            var after = response.IsCurrentSection(number)
-                ? await ReadTextCoveredBySignature(current, cancellation)
-                : "";
-            differences.Add(new(number, Difference.RunsBetween(before, after)));
-        }
-
-        return differences.ToImmutable();
+    private async Task<VerdictStatement> PrepareStatement(
+        OrganisationId centre,
+        StoredText text,
+        CancellationToken cancellation
+    )
+    {
+        // Stored texts are salted. An unchanged statement keeps its hash, so that a repeated verdict changes nothing.
+        var earlierHash = Committed.Response.FindVerdictOf(centre)?.TextHash;
+        var isUnchanged = earlierHash is not null && await texts.ReadText(earlierHash, cancellation) == text.Body;
+        var found = await findings.ScanForSaving(Id, centre, text.Body);
+        return isUnchanged
+            ? new(text.Body, earlierHash!, found, NewText: null)
+            : new(text.Body, text.Hash, found, ConsultationSearch.WithTerms(text));
     }
 
     /// <summary>The text that a signature covers: the section's title and body.</summary>

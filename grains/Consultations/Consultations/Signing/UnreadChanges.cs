@@ -1,3 +1,5 @@
+using NetworkBackend.Formats.Diff;
+
 namespace NetworkBackend.Consultations;
 
 /// <summary>Compares the text that a party has read with the current one. It serves one request.</summary>
@@ -19,13 +21,44 @@ internal sealed class UnreadChanges(
         ORDER BY j.version
         """;
 
-    public async Task<ChangesSinceReading> FindSinceVerdict(CentreVerdict verdict, CancellationToken cancellation)
+    public Task<ChangesSinceReading> FindFor(OrganisationId party, string stream, CancellationToken cancellation) =>
+        response.FindVerdictOf(party) is { } verdict
+            ? FindSinceVerdict(verdict, cancellation)
+            : FindSinceReply(stream, party, cancellation);
+
+    /// <inheritdoc cref="IConsultationSigning.ListDifferencesSinceVerdict"/>
+    public async Task<Outcome<ImmutableArray<SectionDifference>>> ListDifferencesSinceVerdict(
+        OrganisationId party,
+        CancellationToken cancellation
+    )
+    {
+        if (response.FindVerdictOf(party) is not { } verdict)
+        {
+            return ConsultationRefusals.NoVerdictGiven;
+        }
+
+        var differences = ImmutableArray.CreateBuilder<SectionDifference>();
+        foreach (var number in response.LapsedSectionsOf(verdict with { IsForEarlierHeadline = false }))
+        {
+            var read = verdict.Read.FirstOrDefault(it => it.Number == number) is { } signed
+                ? await SectionHistory.ReadVersion(readModel, id, number, signed.Version, cancellation)
+                : null;
+            var current = response.IsCurrentSection(number) ? response.Sections[number - 1] : null;
+            var before = await ReadText(read, cancellation);
+            var after = await ReadText(current, cancellation);
+            differences.Add(new(number, Difference.RunsBetween(before, after)));
+        }
+
+        return differences.ToImmutable();
+    }
+
+    private async Task<ChangesSinceReading> FindSinceVerdict(CentreVerdict verdict, CancellationToken cancellation)
     {
         var lapsed = response.LapsedSectionsOf(verdict with { IsForEarlierHeadline = false });
         return new(await Compare(lapsed, [.. verdict.Read.Select(it => (it.Number, it.Version))], cancellation));
     }
 
-    public async Task<ChangesSinceReading> FindSinceReply(
+    private async Task<ChangesSinceReading> FindSinceReply(
         string stream,
         OrganisationId party,
         CancellationToken cancellation

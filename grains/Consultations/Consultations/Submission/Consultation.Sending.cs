@@ -13,8 +13,14 @@ internal sealed partial record Consultation
         by.MayReadResponses() || IsSenderOfFixedFile(by) ? by : Caller.Public;
 
     /// <summary>A submission is public. A fixed file counts as one only for those who have to send it.</summary>
-    public Refusal? CheckCanReadSubmission(Caller by) =>
-        Response.Submission is not null || IsSenderOfFixedFile(by) ? null : ConsultationRefusals.NotSubmitted;
+    public Refusal? CheckCanReadSubmission(Caller by)
+    {
+        var hasSubmission = Response.Submission is not null || IsSenderOfFixedFile(by);
+        return CheckCanRead(AsSubmissionReader(by)) ?? (hasSubmission ? null : ConsultationRefusals.NotSubmitted);
+    }
+
+    /// <summary>Until the submission, only the parties get the text as a file.</summary>
+    public Refusal? CheckCanExport(Caller by) => Response.Submission is null ? CheckCanReadResponse(by) : null;
 
     /// <summary>
     /// True if a submission only fixes the file, and nothing is public until the lead confirms that it was sent. An
@@ -24,6 +30,35 @@ internal sealed partial record Consultation
     {
         var isImport = by.IsOperator && (submission.At is not null || LeftToOperator || Response.IsLeftToOperator);
         return submission.IsUnsent || !(IsOpEd || isImport);
+    }
+
+    /// <summary><see cref="Submit"/>, with the texts of the rendered file.</summary>
+    public Decision<ConsultationEvent> SubmitAndStoreFile(
+        Caller by,
+        NewSubmission request,
+        Consultation madeOf,
+        RenderedSubmission? rendered,
+        DateTimeOffset now
+    ) => Submit(by, request, madeOf, rendered?.Submission, now).Storing(rendered?.Texts ?? []);
+
+    /// <summary>One request can confirm that the file was sent, change the details and record the outcome.</summary>
+    /// <param name="basedOn">The revision that the change is based on; null for any.</param>
+    public Decision<ConsultationEvent> ChangeSubmission(
+        Caller by,
+        long? basedOn,
+        PreparedSubmissionChange change,
+        DateTimeOffset now
+    )
+    {
+        var request = change.Request;
+        var sending = request.SentAt is null ? Decision.AlreadySo : ConfirmFileWasSent(by, request.SentFile, now);
+        var sent = With(sending.Events).Response;
+        return sending
+            .Then(_ => sent.ChangeSubmission(by, basedOn, Revision, request, change.Hashed))
+            .Then(_ =>
+                request.Outcome is null ? Decision.AlreadySo : sent.RecordOutcome(by, basedOn, Revision, change.Points)
+            )
+            .Storing(change.Texts);
     }
 
     /// <summary>No date refuses this, because the letter has left already.</summary>

@@ -1,5 +1,3 @@
-using NetworkBackend.Shared.Texts;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>Exporting and submitting a response, and recording its outcome.</summary>
@@ -11,57 +9,33 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
         CancellationToken cancellation
     )
     {
-        if (Consultation.CheckBackdating(command.By, submission.At, Clock.GetUtcNow()) is { } backdated)
-        {
-            return backdated;
-        }
+        var refusal = Consultation.CheckBackdating(command.By, submission.At, Clock.GetUtcNow());
+        return refusal ?? await OptimisticWrite.RetryWhileOutdated(RenderAndSubmit);
 
-        var outcome = await OptimisticWrite.RetryWhileOutdated(RenderAndRecord);
-        if (outcome.Succeeded)
-        {
-            await Outbox.DispatchAndWaitBriefly(Deliver, cancellation);
-        }
-
-        return await SubmissionViewOf(outcome, command.By, cancellation);
-
-        async Task<WriteAttempt<Versioned<Consultation>>> RenderAndRecord()
+        async Task<WriteAttempt<SubmissionView>> RenderAndSubmit()
         {
             var before = Committed;
-            var at = submission.At?.ToUniversalTime() ?? Clock.Now();
-            var sentSubmission = before.CheckCanSubmit(command.By, submission, Clock.Now()) is null
-                ? await RenderSubmission(
-                    before,
-                    submission with
-                    {
-                        IsUnsent = before.WaitsForSending(command.By, submission),
-                    },
-                    at,
-                    cancellation
-                )
-                : null;
-            var recorded = await Record(
-                command,
-                it => it.Submit(command.By, submission, before, sentSubmission?.Submission, Clock.Now()),
-                sentSubmission is null ? AppendExtras.None : ExtrasWithTexts(sentSubmission.StoredTexts),
+            var rendered = await RenderedSubmission.Render(
+                files,
+                before,
+                command.By,
+                submission,
+                Clock.Now(),
                 cancellation
             );
-            return recorded.ToAttemptOutdatedOnConflict(ConsultationRefusals.ChangedMeanwhile);
+            var outcome = await Execute(
+                command,
+                it => it.SubmitAndStoreFile(command.By, submission, before, rendered, Clock.Now()),
+                BuildSubmissionView,
+                cancellation,
+                CommandOptions.WaitsForOutbox
+            );
+            return outcome.ToAttemptOutdatedOnConflict(ConsultationRefusals.ChangedMeanwhile);
         }
     }
 
     public Task<Outcome<ResponseView>> DiscardUnsentFile(Command command, CancellationToken cancellation) =>
-        RecordAndViewResponse(
-            command,
-            it => it.Response.DiscardFile(command.By, Clock.Now()),
-            AppendExtras.None,
-            cancellation
-        );
-
-    public async Task<ResponseContact?> GetRetainedContact(Caller by, CancellationToken cancellation)
-    {
-        var refusal = CheckCanReadResponse(by) ?? Committed.Response.CheckIsLead(by);
-        return refusal is null ? await files.ReadKeptContact(Committed.Response, cancellation) : null;
-    }
+        Execute(command, it => it.Response.DiscardFile(command.By, Clock.Now()), BuildResponseView, cancellation);
 
     public async Task<Outcome<SubmissionView>> ChangeSubmission(
         Command command,
@@ -70,160 +44,81 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
         CancellationToken cancellation
     )
     {
-        var (facts, lines) = ResponseTexts.PrepareSubmissionDetails(change);
-        var (points, words, refusal) = ResponseTexts.PrepareOutcomePoints(change.Outcome ?? []);
-        if (refusal is not null)
+        var (prepared, invalid) = PreparedSubmissionChange.Prepare(change);
+        if (invalid is not null)
         {
-            return refusal;
+            return invalid;
         }
 
-        var extras = AppendExtras.None with { Texts = [.. lines.Concat(words).DistinctBy(it => it.Hash)] };
-        var outcome = change.ErasesEarlier
-            ? await RecordAndErase(command, Decide, Plan, it => it.Revision, cancellation)
-            : await Record(command, Decide, extras, cancellation);
-        await Outbox.DispatchAndWaitBriefly(Deliver, cancellation);
-        return await SubmissionViewOf(outcome, command.By, cancellation);
+        return await Execute(
+            command,
+            it => it.ChangeSubmission(command.By, basedOn, prepared, Clock.Now()),
+            BuildSubmissionView,
+            cancellation,
+            CommandOptions.WaitsForOutbox,
+            SubmissionErasure.SearchFor(change, Journal, cancellation)
+        );
+    }
 
-        Decision<ConsultationEvent> Decide(Consultation state)
+    /// <summary>A restore has deleted a file again that was discarded after the backup.</summary>
+    public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
+    {
+        if (await files.IsFixedFileMissing(Committed, cancellation))
         {
-            var sending = change.SentAt is null
-                ? Decision.AlreadySo
-                : state.ConfirmFileWasSent(command.By, change.SentFile, Clock.Now());
-            var sentResponse = state.With(sending.Events).Response;
-            return sending
-                .Then(_ => sentResponse.ChangeSubmission(command.By, basedOn, state.Revision, change, facts))
-                .Then(_ =>
-                    change.Outcome is null
-                        ? Decision.AlreadySo
-                        : sentResponse.RecordOutcome(command.By, basedOn, state.Revision, points)
-                );
-        }
-
-        async Task<ErasurePlan<ConsultationEvent>> Plan(Consultation before, ImmutableArray<ConsultationEvent> events)
-        {
-            var ever = await Journal
-                .ReadHistory(cancellation)
-                .SelectMany(it => it.After.Response.FinalFile?.ChangeableTextHashes() ?? [])
-                .ToListAsync(cancellation);
-            var replaced = ever.Except(before.With(events).Response.Submission!.ChangeableTextHashes());
-            return new(
-                Decision.AlreadySo,
-                extras with
-                {
-                    ExtraStatements = ErasedTexts.DeleteReplacedStatements(Journal.Stream, replaced),
-                }
-            );
+            await DiscardUnsentFile(command, cancellation);
         }
     }
 
-    public Task<Outcome<SubmissionView>> RecordOutcome(
-        Command command,
-        long? basedOn,
-        ImmutableArray<OutcomePoint> points,
-        CancellationToken cancellation
-    ) =>
-        ChangeSubmission(
-            command,
-            basedOn,
-            new(Channel: null, Receipt: null, Reference: null, PublishedUrl: null) { Outcome = points },
-            cancellation
-        );
-
-    public async Task<Outcome<ResponseFile>> GetResponseFile(Caller by, ResponseFormat format, CancellationToken cancellation)
+    public async Task<ResponseContact?> GetRetainedContact(Caller by, CancellationToken cancellation)
     {
-        var consultation = Committed;
-        return consultation.Response.Submission is null && CheckCanReadResponse(by) is { } refusal
+        var (consultation, _) = await Read(cancellation);
+        var refusal = consultation.CheckCanReadResponse(by) ?? consultation.Response.CheckIsLead(by);
+        return refusal is null ? await files.ReadKeptContact(consultation.Response, cancellation) : null;
+    }
+
+    public async Task<Outcome<ResponseFile>> GetResponseFile(
+        Caller by,
+        ResponseFormat format,
+        CancellationToken cancellation
+    )
+    {
+        var (consultation, _) = await Read(cancellation);
+        return consultation.CheckCanExport(by) is { } refusal
             ? refusal
             : await files.RenderCurrent(consultation, format, cancellation);
     }
 
     public async Task<Outcome<SubmissionView>> GetSubmission(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        var state = Committed;
-        return CheckCanReadSubmission(by) is { } refusal
+        var current = await Read(cancellation);
+        return current.State.CheckCanReadSubmission(by) is { } refusal
             ? refusal
-            : await views.BuildView(Id, state, state.AsSubmissionReader(by), cancellation);
+            : await BuildSubmissionView(current, current.State.AsSubmissionReader(by), cancellation);
     }
 
     public async Task<Outcome<ResponseFile>> GetSubmittedFile(Caller by, CancellationToken cancellation)
     {
-        if (CheckCanReadSubmission(by) is { } refusal)
+        var (consultation, _) = await Read(cancellation);
+        if (consultation.CheckCanReadSubmission(by) is { } refusal)
         {
             return refusal;
         }
 
-        var file = await files.ReadSubmitted(Committed, cancellation);
+        var file = await files.ReadSubmitted(consultation, cancellation);
         return file is null ? ConsultationRefusals.FileRedacted : file;
     }
 
     public async Task<Outcome<string>> GetSubmittedText(CancellationToken cancellation)
     {
-        var consultation = Committed;
-        if (consultation.Response.Submission is not { } submission)
-        {
-            return ConsultationRefusals.NotSubmitted;
-        }
-
-        return await files.RenderSubmittedText(consultation, submission).WaitAsync(cancellation);
+        var (consultation, _) = await Read(cancellation);
+        return consultation.Response.Submission is { } submission
+            ? await files.RenderSubmittedText(consultation, submission).WaitAsync(cancellation)
+            : ConsultationRefusals.NotSubmitted;
     }
 
-    /// <summary>A restore has deleted a file again that was discarded after the backup.</summary>
-    public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
-    {
-        var state = Committed;
-        if (state.Response.FixedFile is not null && await files.ReadSubmitted(state, cancellation) is null)
-        {
-            await DiscardUnsentFile(command, cancellation);
-        }
-    }
-
-    private sealed record RenderedSubmission(Submission Submission, ImmutableArray<StoredText> StoredTexts);
-
-    private async Task<RenderedSubmission> RenderSubmission(
-        Consultation consultation,
-        NewSubmission submission,
-        DateTimeOffset at,
-        CancellationToken cancellation
-    )
-    {
-        var (file, names, sender) = await files.RenderFinal(consultation, submission, at, cancellation);
-        var storedText = ResponseFiles.EncodeForStorage(file);
-        var (facts, lines) = ResponseTexts.PrepareSubmissionDetails(
-            new SubmissionChange(submission.Channel, submission.Receipt, submission.Reference, submission.PublishedUrl),
-            isSalted: submission.IsUnsent
-        );
-        SubmissionDetailHashes sending = new(
-            facts.Channel!,
-            facts.Receipt,
-            facts.Reference,
-            facts.PublishedUrl,
-            sender.Hash
-        )
-        {
-            IsUnsent = submission.IsUnsent,
-        };
-        Submission rendered = new(
-            submission.Format,
-            file.Hash,
-            file.Content.Length,
-            storedText.Hash,
-            at,
-            names,
-            sending
-        );
-        return new(rendered, [storedText, sender, .. lines]);
-    }
-
-    private Task<Outcome<SubmissionView>> SubmissionViewOf(
-        Outcome<Versioned<Consultation>> outcome,
+    private Task<SubmissionView> BuildSubmissionView(
+        Versioned<Consultation> current,
         Caller by,
         CancellationToken cancellation
-    ) => outcome.Then(it => views.BuildView(Id, it.State, by, cancellation));
-
-    private Refusal? CheckCanReadSubmission(Caller by)
-    {
-        var state = Committed;
-        return CheckCanRead(state.AsSubmissionReader(by)) ?? state.CheckCanReadSubmission(by);
-    }
+    ) => views.BuildView(Id, current.State, by, cancellation);
 }

@@ -87,6 +87,9 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         return new(submission.Format, content, submission.Hash) { Title = TitleOf(consultation) };
     }
 
+    public async Task<bool> IsFixedFileMissing(Consultation consultation, CancellationToken cancellation) =>
+        consultation.Response.FixedFile is not null && await ReadSubmitted(consultation, cancellation) is null;
+
     /// <summary>The title and the sections of a submitted text, in Markdown.</summary>
     public async Task<string> RenderSubmittedText(Consultation consultation, Submission submission)
     {

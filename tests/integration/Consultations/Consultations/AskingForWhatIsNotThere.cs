@@ -73,10 +73,13 @@ public class AskingForWhatIsNotThere
         Assert.Equal(
             "submission.nothing_asked",
             Code(
-                await consultation.RecordOutcome(
+                await consultation.ChangeSubmission(
                     CommandBy(Kbt),
                     null,
-                    [new("Det", OutcomeOfPoint.Adopted, null), new(" ", OutcomeOfPoint.Partly, null)],
+                    SubmissionChange.OfOutcome([
+                        new("Det", OutcomeOfPoint.Adopted, null),
+                        new(" ", OutcomeOfPoint.Partly, null),
+                    ]),
                     none
                 )
             )
@@ -84,7 +87,12 @@ public class AskingForWhatIsNotThere
         Assert.Equal(
             "submission.not_found",
             Code(
-                await consultation.RecordOutcome(CommandBy(Kbt), null, [new("Det", OutcomeOfPoint.Adopted, null)], none)
+                await consultation.ChangeSubmission(
+                    CommandBy(Kbt),
+                    null,
+                    SubmissionChange.OfOutcome([new("Det", OutcomeOfPoint.Adopted, null)]),
+                    none
+                )
             )
         );
         Assert.Equal(before, AssertSucceeded(await consultation.GetResponse(Leader(Kbt), none)).Version);
@@ -100,8 +108,14 @@ public class AskingForWhatIsNotThere
         await consultation.BeginSigning(Kbt);
         await consultation.GiveVerdict(Varres);
 
-        Assert.Equal("verdict.not_found", Code(await consultation.ListDifferencesSinceVerdict(Leader(Kbt), Bikuben, none)));
-        Assert.Equal("verdict.not_found", Code(await consultation.ListDifferencesSinceVerdict(Leader(Kbt), Sagatun, none)));
+        Assert.Equal(
+            "verdict.not_found",
+            Code(await consultation.ListDifferencesSinceVerdict(Leader(Kbt), Bikuben, none))
+        );
+        Assert.Equal(
+            "verdict.not_found",
+            Code(await consultation.ListDifferencesSinceVerdict(Leader(Kbt), Sagatun, none))
+        );
         Assert.Empty(AssertSucceeded(await consultation.ListDifferencesSinceVerdict(Leader(Kbt), Varres, none)));
     }
 

@@ -186,7 +186,7 @@ public sealed class DiscussingAtRandom(RunningGateway gateway)
         var centre = Pick(_centres[1..]);
         if (!_parties.Contains(centre))
         {
-            await _grain.AddParty(CommandBy(Lead), centre, default).Succeeds();
+            await _grain.AddParties(CommandBy(Lead), NewParties.Of(centre), default).Succeeds();
             _parties.Add(centre);
         }
         else if (_parties.Count > 4)

@@ -51,14 +51,14 @@ public class OrderingRefusalsOfAJointText(RunningGateway gateway)
         var grain = await Create(TextStage.Empty);
         await Close(_party);
 
-        await AssertRefused(NotTheLead, grain.AddParty(By(_party), unknown, none));
-        await AssertRefused(NotCentres(unknown.Value), grain.AddParty(By(_lead), unknown, none));
+        await AssertRefused(NotTheLead, grain.AddParties(By(_party), NewParties.Of(unknown), none));
+        await AssertRefused(NotCentres(unknown.Value), grain.AddParties(By(_lead), NewParties.Of(unknown), none));
         await AssertRefused(NotAParty, grain.HandOverLead(By(_lead), unknown, none));
         await AssertRefused(NotTheLead, grain.HandOverLead(By(_party), _party, none));
         await AssertRefused(CentreRefusals.Closed, grain.HandOverLead(By(_lead), _party, none));
-        await Succeeds(grain.AddParty(By(_lead), _party, none));
+        await Succeeds(grain.AddParties(By(_lead), NewParties.Of(_party), none));
         Assert.Null(await grain.RemoveParty(By(_lead), _party, none));
-        await AssertRefused(CentreRefusals.Closed, grain.AddParty(By(_lead), _party, none));
+        await AssertRefused(CentreRefusals.Closed, grain.AddParties(By(_lead), NewParties.Of(_party), none));
     }
 
     [Fact]
@@ -69,10 +69,7 @@ public class OrderingRefusalsOfAJointText(RunningGateway gateway)
         var foreign = response with { Change = toForeignNetwork };
         await Close(_lead);
 
-        await AssertRefused(
-            NoTitle,
-            grain.Edit(By(_lead), basedOn: null, toForeignNetwork with { Title = "" }, none)
-        );
+        await AssertRefused(NoTitle, grain.Edit(By(_lead), basedOn: null, toForeignNetwork with { Title = "" }, none));
         await AssertRefused(NotYourNetwork, grain.Edit(By(_lead), basedOn: null, toForeignNetwork, none));
         await AssertRefused(UnknownLanguage, grain.BeginResponse(By(_lead), foreign with { Language = "xx" }, none));
         await AssertRefused(NotYourNetwork, grain.BeginResponse(By(_lead), foreign, none));

@@ -8,6 +8,7 @@ public class RemovingAJointText
     private const string Stream = "consultation/h:example";
 
     private static readonly NetworkId network = new("fjorden");
+    private static readonly StoredText reason = new("hash", Title: "", Summary: "", Body: "Utenfor tema");
 
     private static readonly Consultation shown = Consultation.None with
     {
@@ -18,12 +19,12 @@ public class RemovingAJointText
 
     [Fact]
     public void removing_a_text_from_a_network_that_does_not_show_the_text_is_refused() =>
-        Assert.Equal(NetworkRefusals.NoSuchItem, shown.RemoveNetwork(new("dalen"), "hash").Refusal);
+        Assert.Equal(NetworkRefusals.NoSuchItem, shown.RemoveNetwork(new("dalen"), reason).Refusal);
 
     [Fact]
     public void only_the_owner_can_acknowledge_a_removal_and_erase_its_reason()
     {
-        var removed = shown.With(shown.RemoveNetwork(network, "hash").Events);
+        var removed = shown.With(shown.RemoveNetwork(network, reason).Events);
         var editor = TestCaller.Editor(shown.Owner);
 
         var erasure = Assert.Single(removed.AcknowledgeNetworkRemoval(editor, network, Stream).Statements);
@@ -38,7 +39,7 @@ public class RemovingAJointText
     public void a_restore_repeats_the_removal_from_the_network_once()
     {
         ResponseRemovals removals = new();
-        var events = shown.RemoveNetwork(network, "hash").Events;
+        var events = shown.RemoveNetwork(network, reason).Events;
         var step = Assert.Single(
             removals.RemovalsIn(new(shown, events, shown.With(events), Caller.System, DateOnly.MinValue))
         );

@@ -91,7 +91,10 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             Discussion = discussion.Value,
             Focus = focus,
             PartiesWithoutMail = request.Context.MayEdit
-                ? await grains.NotificationSettings.ListOrganisationsWithoutNotifiedStaff(response.Centres, cancellation)
+                ? await grains.NotificationSettings.ListOrganisationsWithoutNotifiedStaff(
+                    response.Centres,
+                    cancellation
+                )
                 : [],
             Changes = changes?.Value ?? new(Sections: []),
             UnconfirmedFindings = (
@@ -99,7 +102,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             ).OrEmpty(),
             Submission = submission is { IsFixedFile: false } ? submission : null,
             TextParts = response.Allows(ResponseAction.Redact)
-                ? await grain.ListPartsWithWords(request.By, words: "", cancellation)
+                ? (await grain.GetWordMatches(request.By, words: "", cancellation)).Parts
                 : [],
             RemovableParties = await grain.ListRemovableParties(request.By, cancellation),
             UnseenPartyChanges = waiting?.PartyChanges ?? [],

@@ -76,7 +76,7 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await _follower.Follow(_party, TaskTypes.Message, "Se på slutten.");
 
         var added = await gateway.CreateCentre();
-        await _grain.AddParty(By(_lead), new(added), default).Succeeds();
+        await _grain.AddParties(By(_lead), NewParties.Of(new(added)), default).Succeeds();
         await _follower.Follow(added, TaskTypes.Joined, "Avsnitt 1 ");
         Assert.Null(await _grain.RemoveParty(By(added), new(added), default));
         await _follower.Follow(_lead, TaskTypes.Parties, added);

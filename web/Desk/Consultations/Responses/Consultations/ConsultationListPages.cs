@@ -154,20 +154,17 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
     )
     {
         List<ConsultationView> consultations = [];
+        Dictionary<ConsultationId, ImmutableArray<TextPart>> parts = [];
         foreach (var some in ownConsultations.Chunk(SearchedAtOnce))
         {
-            var matches = await Task.WhenAll(
-                some.Select(it => grains.Consultation(it.Id).ContainsWords(request.By, words, cancellation))
+            var results = await Task.WhenAll(
+                some.Select(it => grains.Consultation(it.Id).GetWordMatches(request.By, words, cancellation))
             );
-            consultations.AddRange(some.Where((_, index) => matches[index]));
-        }
-
-        Dictionary<ConsultationId, ImmutableArray<TextPart>> parts = [];
-        foreach (var jointText in consultations)
-        {
-            parts[jointText.Id] = await grains
-                .Consultation(jointText.Id)
-                .ListPartsWithWords(request.By, words, cancellation);
+            foreach (var (consultation, matches) in some.Zip(results).Where(it => it.Second.HasAllWords))
+            {
+                consultations.Add(consultation);
+                parts[consultation.Id] = matches.Parts;
+            }
         }
 
         ConsultationListModel list = new([.. consultations], OtherOpenConsultations: [])
@@ -247,7 +244,11 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         if (
             model.Consultation is null
             && request.PressedButton != ResponseButtons.AddAnyway
-            && await grains.ConsultationQueries.ListDuplicates(request.ReadUrl("adresse"), profile.Reference, cancellation)
+            && await grains.ConsultationQueries.ListDuplicates(
+                request.ReadUrl("adresse"),
+                profile.Reference,
+                cancellation
+            )
                 is { IsEmpty: false } same
         )
         {

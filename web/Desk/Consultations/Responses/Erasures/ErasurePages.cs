@@ -33,7 +33,7 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
     )
     {
         var grain = grains.Consultation(id);
-        var parts = await grain.ListPartsWithWords(request.By, words: "", cancellation);
+        var (_, parts) = await grain.GetWordMatches(request.By, words: "", cancellation);
         var chosenPart = parts.FirstOrDefault(it => FormValueOf(it) == request.ReadText("hva"));
         if (request.PressedButton != DeskButtons.Erase || chosenPart?.Erasure is not { } erasure)
         {
