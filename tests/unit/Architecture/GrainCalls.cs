@@ -21,7 +21,7 @@ public class GrainCalls
         // The centre answers without waiting for its outbox.
         "HoursGrain calls ICentreGrain.ChangeContact",
         // The system's commands ask no centre whether it is closed, and the activity does not wait for its outbox.
-        "CentreGrain calls IActivityCoOrganising.FollowClosingDown",
+        "CentreGrain calls IActivityCoOrganising.ApplyCentreClosure",
     ];
 
     /// <summary>The methods of grain interfaces, and those that implement them.</summary>

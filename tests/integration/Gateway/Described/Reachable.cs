@@ -46,7 +46,7 @@ internal sealed class Reachable
         "ClosingRun",
         "ClosingStep",
         "ProgrammeQueries.ToEntries",
-        "IIntakeGrain.LookForTwins",
+        "INewsImportGrain.MergeDuplicates",
         nameof(RefusalProblems),
         "OutagePages.GetLivePageUnlessOutage",
         "AltTextChange",
@@ -54,7 +54,7 @@ internal sealed class Reachable
         "Registrar.CancelIfUnchanged",
         "CommentDecisions.CheckShownRecipients",
         "CommentDecisions.WriteToAllAfter",
-        "IMailerGrain.LookNow",
+        "IMailerGrain.SendQueuedMail",
         "AuditVisibility",
     ];
 
