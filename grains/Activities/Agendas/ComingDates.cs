@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using NetworkBackend.Formats.OsloTime;
-using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Shared.Deadlines;
 
 namespace NetworkBackend.Agendas;
