@@ -176,10 +176,9 @@ internal sealed class OfferingEndpoints : IEndpoints
                     Audience = body.Audience ?? current.Audience,
                     Networks = body.Networks ?? current.Networks,
                 };
+                var options = complete.Exceptions is null ? OfferingEditOptions.KeepsDates : OfferingEditOptions.None;
                 return ValidateDatesAndSave(complete, () =>
-                    complete.Exceptions is null
-                        ? offering.EditSeries(conditional, complete.ToFacts(), cancellation)
-                        : offering.Edit(conditional, complete.ToFacts(), cancellation)
+                    offering.Edit(conditional, complete.ToFacts(), options, cancellation)
                 );
             }
         );
@@ -204,7 +203,9 @@ internal sealed class OfferingEndpoints : IEndpoints
                 }
 
                 return await ValidateDatesAndSave(body, () =>
-                    grains.Offering(id).Correct(command, body.ToFacts(), cancellation)
+                    grains
+                        .Offering(id)
+                        .Edit(command, body.ToFacts(), OfferingEditOptions.CorrectsTextsAfterEnd, cancellation)
                 );
             }
         );
@@ -288,7 +289,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         var outcome = (body.Came, body.ToWeeklyException(day), body.DespiteClosing) switch
         {
             _ when body.Note is not null => offering.SetDateNote(write.Command, new(day, body.Note), cancellation),
-            ({ } people, _, _) => offering.RecordHeadCount(write.Command, day, people, cancellation),
+            ({ } people, _, _) => offering.RecordHeadCounts(write.Command, [new(day, people)], cancellation),
             (_, { } exception, _) => offering.ChangeDate(write.Command, exception, cancellation),
             (_, _, false) => offering.ExemptFromClosing(write.Command, [day], goesOn: false, cancellation),
 
@@ -311,7 +312,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             return noSuchDay;
         }
 
-        var outcome = await grains.Offering(id).RecordHeadCount(write.Command, day, people: null, cancellation);
+        var outcome = await grains.Offering(id).RecordHeadCounts(write.Command, [new(day, People: null)], cancellation);
         return outcome.ToResult(OfferingResponse.Of);
     }
 

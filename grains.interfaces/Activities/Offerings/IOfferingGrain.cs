@@ -22,21 +22,21 @@ public interface IOfferingGrain : IHasDeadlines, IRemovableFromNetwork
     );
 
     /// <summary>
-    /// Replaces what is said about it, with the dates that differ. A date with its own times does not outlive its
-    /// series. Idempotent.
+    /// Replaces what is said about it. A date with its own times does not outlive its series. For the centre's editors.
+    /// Idempotent.
     /// </summary>
     [Alias("change")]
-    Task<Outcome<OfferingView>> Edit(Command command, OfferingFacts facts, CancellationToken cancellation);
+    Task<Outcome<OfferingView>> Edit(
+        Command command,
+        OfferingFacts facts,
+        OfferingEditOptions options,
+        CancellationToken cancellation
+    );
 
-    /// <summary>As <see cref="Edit"/>, and also after it has ended if only texts differ. It stays ended.</summary>
-    [Alias("correct")]
-    Task<Outcome<OfferingView>> Correct(Command command, OfferingFacts facts, CancellationToken cancellation);
-
-    /// <summary>As <see cref="Edit"/>, but the stored dates that differ stay, whichever the facts have.</summary>
-    [Alias("change-series")]
-    Task<Outcome<OfferingView>> EditSeries(Command command, OfferingFacts facts, CancellationToken cancellation);
-
-    /// <summary>As <see cref="EditSeries"/>, and publishes it in the same transaction.</summary>
+    /// <summary>
+    /// As <see cref="Edit"/> with <see cref="OfferingEditOptions.KeepsDates"/>, and publishes it in the same
+    /// transaction. Unlike an edit, it is refused for a centre that has closed down.
+    /// </summary>
     [Alias("change-and-publish")]
     Task<Outcome<OfferingView>> EditAndPublish(Command command, OfferingFacts facts, CancellationToken cancellation);
 
@@ -82,12 +82,8 @@ public interface IOfferingGrain : IHasDeadlines, IRemovableFromNetwork
     );
 
     /// <summary>
-    /// Notes how many people came on a day that is not in the future. Null removes the count. Idempotent.
+    /// Notes how many people came on days that are not in the future: all or none. Null removes a count. Idempotent.
     /// </summary>
-    [Alias("count")]
-    Task<Outcome<OfferingView>> RecordHeadCount(Command command, DateOnly date, int? people, CancellationToken cancellation);
-
-    /// <summary>The same for several days: all or none.</summary>
     [Alias("count-days")]
     Task<Outcome<OfferingView>> RecordHeadCounts(
         Command command,

@@ -47,7 +47,7 @@ internal sealed class PartnerConsentGrain(IReadModel readModel, TimeProvider clo
         string key,
         bool agrees,
         CancellationToken cancellation
-    ) => RecordAnswer(command, organisation, key, agrees, changesSeen: null, cancellation);
+    ) => ForwardAnswer(command, organisation, key, agrees, changesSeen: null, cancellation);
 
     public Task<Refusal?> GiveConsent(
         Command command,
@@ -55,9 +55,9 @@ internal sealed class PartnerConsentGrain(IReadModel readModel, TimeProvider clo
         string key,
         int changesSeen,
         CancellationToken cancellation
-    ) => RecordAnswer(command, organisation, key, agrees: true, changesSeen, cancellation);
+    ) => ForwardAnswer(command, organisation, key, agrees: true, changesSeen, cancellation);
 
-    private async Task<Refusal?> RecordAnswer(
+    private async Task<Refusal?> ForwardAnswer(
         Command command,
         OrganisationId organisation,
         string key,

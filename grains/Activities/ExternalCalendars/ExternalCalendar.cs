@@ -34,6 +34,13 @@ internal sealed record ExternalCalendar
     public IEnumerable<CalendarLink> LinksInUse(DateOnly today) =>
         Links.Where(it => it is { Keys.IsEmpty: false, IsOff: false, IsKept: false } && !it.IsOver(today));
 
+    /// <param name="storeAddress">Stores the address outside the event log, because it can be a secret.</param>
+    public static Decision<ExternalCalendarEvent> Subscribe(Statement storeAddress) =>
+        Decision.Of<ExternalCalendarEvent>(new CalendarFollowed()).Writing(storeAddress);
+
+    public Decision<ExternalCalendarEvent> Unsubscribe(OrganisationId centre, DateTimeOffset now) =>
+        Stop().Writing(CalendarPolls.EraseAddress(centre, now));
+
     public Decision<ExternalCalendarEvent> Stop() => IsFollowed ? new CalendarStopped() : Decision.AlreadySo;
 
     /// <summary>Stores those of the links that are new or differ.</summary>

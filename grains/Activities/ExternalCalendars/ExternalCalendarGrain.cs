@@ -29,7 +29,8 @@ internal sealed class ExternalCalendarGrain(
 
     public async Task<Refusal?> Subscribe(Command command, string address, CancellationToken cancellation)
     {
-        if ((CheckIsEditor(command.By) ?? await CheckCentre(cancellation)) is { } refusal)
+        var refusal = await CheckIsEditor(command.By, cancellation) ?? await CheckCentre(cancellation);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -40,31 +41,30 @@ internal sealed class ExternalCalendarGrain(
             return storing.Refusal;
         }
 
-        var extras = AppendExtras.None with { ExtraStatements = [storing.Value] };
-        var followed = await Record(command, _ => new CalendarFollowed(), extras, CancellationToken.None);
+        var followed = await Execute(command, _ => ExternalCalendar.Subscribe(storing.Value), CancellationToken.None);
         _contents = null;
         return followed.Refusal;
     }
 
     public async Task<Refusal?> Unsubscribe(Command command, CancellationToken cancellation)
     {
-        if (CheckIsEditor(command.By) is { } refusal)
+        if (await CheckIsEditor(command.By, cancellation) is { } refusal)
         {
             return refusal;
         }
 
-        var stopped = await Record(
-            command,
-            it => it.Stop() with { Statements = [CalendarPolls.EraseAddress(Centre, clock.Now())] },
-            CancellationToken.None
-        );
+        var stopped = await Execute(command, it => it.Unsubscribe(Centre, clock.Now()), CancellationToken.None);
         await ReleaseAllIfStopped();
         return stopped.Refusal;
     }
 
-    public async Task<Outcome<CalendarPreview>> PreviewChanges(Caller by, bool reusesLastPoll, CancellationToken cancellation)
+    public async Task<Outcome<CalendarPreview>> PreviewChanges(
+        Caller by,
+        bool reusesLastPoll,
+        CancellationToken cancellation
+    )
     {
-        if (CheckIsEditor(by) is { } refusal)
+        if (await CheckIsEditor(by, cancellation) is { } refusal)
         {
             return refusal;
         }
@@ -90,14 +90,14 @@ internal sealed class ExternalCalendarGrain(
         CancellationToken cancellation
     )
     {
-        var refusal = CheckIsEditor(command.By) ?? Committed.CheckIsFollowed();
+        var refusal = await CheckIsEditor(command.By, cancellation) ?? Committed.CheckIsFollowed();
         var review = refusal is null ? await Poll() : refusal;
         if (!review.Succeeded)
         {
             return review.Refusal;
         }
 
-        var refused = await ProgrammeFor(command.By).Answer(review.Value, answers);
+        var refused = await ProgrammeFor(command.By).ApplyAnswers(review.Value, answers);
         await FollowContents(_contents!);
         return refused;
     }
@@ -112,7 +112,7 @@ internal sealed class ExternalCalendarGrain(
 
         if (await CheckCentre(cancellation) is not null)
         {
-            await RecordIfNew(Editor, it => it.Stop());
+            await CommitStep(Editor, it => it.Stop());
         }
 
         _contents = null;
@@ -154,7 +154,7 @@ internal sealed class ExternalCalendarGrain(
             return CentreRefusals.Closed;
         }
 
-        var review = await ProgrammeFor(Editor).Follow(contents, programme);
+        var review = await ProgrammeFor(Editor).FollowCalendar(contents, programme);
         await poller.NoteSuccess(Centre, contents, review);
         return review;
     }
@@ -172,19 +172,22 @@ internal sealed class ExternalCalendarGrain(
         await polls.Delete(Centre, clock.Now());
     }
 
-    private LinkedProgramme ProgrammeFor(Caller by) => new(GrainFactory, Centre, by, () => Committed, RecordIfNew);
+    private LinkedProgramme ProgrammeFor(Caller by) => new(GrainFactory, Centre, by, () => Committed, CommitStep);
 
-    private async Task RecordIfNew(Caller by, Func<ExternalCalendar, Decision<ExternalCalendarEvent>> decide)
+    /// <summary>Most steps of a poll change nothing. They do not reach the journal, which would look up each.</summary>
+    private async Task CommitStep(Caller by, Func<ExternalCalendar, Decision<ExternalCalendarEvent>> decide)
     {
         if (!decide(Committed).Events.IsEmpty)
         {
-            await Record(CalendarSender.NewCommand(by), decide, AppendExtras.SkipIfNoEvents, CancellationToken.None);
+            var command = CalendarSender.NewCommand(by);
+            await Execute(command, decide, CancellationToken.None, CommandOptions.SkipsEmptyCommand);
         }
     }
 
-    private Refusal? CheckIsEditor(Caller by)
+    /// <summary>Reads first, so that a grain for an invented id is deactivated also after a refusal.</summary>
+    private async Task<Refusal?> CheckIsEditor(Caller by, CancellationToken cancellation)
     {
-        DeactivateSoonIfUnknown();
+        await Read(cancellation);
         return ExternalCalendar.CheckIsEditor(by, Centre);
     }
 

@@ -12,7 +12,7 @@ internal sealed partial record Offering
 {
     public ImmutableArray<RemovedNetwork> RemovedFrom { get; init; } = [];
 
-    public Decision<OfferingEvent> RemoveNetwork(NetworkId network, string reasonHash, DateTimeOffset now)
+    public Decision<OfferingEvent> RemoveNetwork(NetworkId network, StoredText reason, DateTimeOffset now)
     {
         if (RemovedFrom.HasNetwork(network))
         {
@@ -20,7 +20,9 @@ internal sealed partial record Offering
         }
 
         var isShownInNetwork = IsPublishedOrPaused && Facts!.ShownIn?.Contains(network) == true;
-        return isShownInNetwork ? new OfferingNetworkRemoved(network, reasonHash, now) : NetworkRefusals.NoSuchItem;
+        return isShownInNetwork
+            ? Decision.Of<OfferingEvent>(new OfferingNetworkRemoved(network, reason.Hash, now)).Storing(reason)
+            : NetworkRefusals.NoSuchItem;
     }
 
     public Decision<OfferingEvent> AcknowledgeNetworkRemoval(Caller by, NetworkId network, string stream) =>

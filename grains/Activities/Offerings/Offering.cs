@@ -5,6 +5,7 @@ using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Networks;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
@@ -103,9 +104,23 @@ internal sealed partial record Offering
             _ => null,
         };
 
-    /// <summary>The first rule of <see cref="ChangeSingleDate"/>. It also refuses a repeated command.</summary>
-    public static Refusal? CheckDateCanBeCancelled(WeeklyTimes times, WeeklyException exception) =>
-        exception.IsClosing && !times.CanCancelDate(exception.Date) ? OfferingRefusals.NotOnThen : null;
+    /// <summary>True if the caller may learn how its times have changed, and it has changed since that day.</summary>
+    public bool HasChangesToShow(Caller by, DateOnly since) =>
+        Facts is not null && by.MayReadFor(Owner) && Oslo.DayOf(Changed) >= since;
+
+    /// <summary>The first step of <see cref="Edit"/>: the facts to validate.</summary>
+    /// <param name="stored">The current facts with their texts; null if the caller may not see them.</param>
+    public Outcome<SentFacts> ToSentFacts(OfferingFacts facts, OfferingFacts? stored, OfferingEditOptions options)
+    {
+        var keepsDates = options.HasFlag(OfferingEditOptions.KeepsDates);
+        if (Facts is null || (keepsDates && stored is null))
+        {
+            return OfferingRefusals.NotFound;
+        }
+
+        var times = keepsDates ? facts.Times with { Exceptions = stored!.Times.Exceptions } : facts.Times;
+        return new SentFacts(Owner, facts with { Times = times }, stored);
+    }
 
     /// <summary>
     /// Checks the networks and the place, and fills in what was omitted. It follows <see cref="OfferingRules"/>.
@@ -165,7 +180,7 @@ internal sealed partial record Offering
         }
 
         var facts = prepared.HashedFacts with { Checked = prepared.HashedFacts.Checked ?? Oslo.DayOf(now) };
-        Decision<OfferingEvent> written = new OfferingWritten(owner, facts, now);
+        var written = ReplacingTexts(new OfferingWritten(owner, facts, now), prepared.Texts);
         return publish ? written.Then(_ => new OfferingMoved(OfferingState.Published, now)) : written;
     }
 
@@ -178,15 +193,23 @@ internal sealed partial record Offering
             return refusal;
         }
 
-        var complete = facts with { Checked = facts.Checked ?? Facts?.Checked };
-        return complete == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, complete, now);
+        return WriteIfChanged(facts with { Checked = facts.Checked ?? Facts?.Checked }, now);
     }
 
-    /// <summary>
-    /// Changes one date, after <see cref="CheckDateCanBeCancelled"/> and <see cref="ValidateAndCompleteFacts"/>.
-    /// </summary>
-    public Decision<OfferingEvent> ChangeSingleDate(Caller by, PreparedOffering prepared, DateTimeOffset now) =>
-        ReplaceFacts(by, prepared.HashedFacts, now).WithFallbackRefusal(prepared.CheckTextLimits());
+    /// <summary>Takes the new town and address of the centre on whose premises it is.</summary>
+    /// <param name="moved">The facts with their texts and the new place.</param>
+    public Decision<OfferingEvent> FollowVenue(Caller by, OfferingFacts moved, DateTimeOffset now)
+    {
+        var decision = ReplaceFacts(by, OfferingTexts.ReplaceWithHashes(moved), now);
+        return ReplacingTexts(decision, OfferingTexts.ToStoredTexts(moved));
+    }
+
+    /// <summary>Changes one date, after <see cref="ValidateAndCompleteFacts"/>.</summary>
+    public Decision<OfferingEvent> ChangeSingleDate(Caller by, PreparedOffering prepared, DateTimeOffset now)
+    {
+        var decision = ReplaceFacts(by, prepared.HashedFacts, now).WithFallbackRefusal(prepared.CheckTextLimits());
+        return ReplacingTexts(decision, prepared.Texts);
+    }
 
     /// <summary>
     /// Changes any facts, after <see cref="ValidateAndCompleteFacts"/>. Dates with times of their own follow a changed
@@ -198,9 +221,21 @@ internal sealed partial record Offering
         var times = prepared
             .HashedFacts.Times.WithCancelledTimesOf(stored)
             .WithOrphanedDatesDisabled(stored, Oslo.DayOf(now));
-        return ReplaceFacts(by, prepared.HashedFacts with { Times = times }, now)
+        var decision = ReplaceFacts(by, prepared.HashedFacts with { Times = times }, now)
             .WithFallbackRefusal(prepared.CheckTextLimits());
+        return ReplacingTexts(decision, prepared.Texts);
     }
+
+    /// <summary>Changes any facts, after <see cref="ToSentFacts"/> and <see cref="ValidateAndCompleteFacts"/>.</summary>
+    public Decision<OfferingEvent> Edit(
+        Caller by,
+        PreparedOffering prepared,
+        OfferingEditOptions options,
+        DateTimeOffset now
+    ) =>
+        options.HasFlag(OfferingEditOptions.CorrectsTextsAfterEnd)
+            ? ChangeSeriesOrCorrectTexts(by, prepared, now)
+            : ChangeSeries(by, prepared, now);
 
     /// <summary>
     /// Changes and publishes, after <see cref="CheckOwnerIsActiveCentre"/> and <see cref="ValidateAndCompleteFacts"/>.
@@ -225,7 +260,7 @@ internal sealed partial record Offering
             return tooLong;
         }
 
-        return complete == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, complete, now);
+        return ReplacingTexts(WriteIfChanged(complete, now), prepared.Texts);
 
         OfferingFacts WithoutTexts(OfferingFacts all) =>
             OfferingFactsFields.All.Map(
@@ -289,22 +324,30 @@ internal sealed partial record Offering
         );
 
     /// <summary>Replaces the texts of an offering that has ended. Any change erases those of others.</summary>
+    /// <param name="stored">The current facts with their texts.</param>
     public Decision<OfferingEvent> RedactTextsAfterEnd(
         Caller by,
-        OfferingFacts erased,
+        OfferingId id,
+        OfferingFacts stored,
         string reason,
         DateTimeOffset now
-    ) =>
-        CheckIsEditor(by) switch
+    )
+    {
+        var stateRefusal = State == OfferingState.Ended ? null : OfferingRefusals.NotEnded;
+        var refusal = CheckIsEditor(by) ?? stateRefusal ?? CommandTextFields.RedactionReason.Check(reason);
+        if (refusal is not null)
         {
-            { } refusal => refusal,
-            _ when State != OfferingState.Ended => OfferingRefusals.NotEnded,
-            _ when CommandTextFields.RedactionReason.Check(reason) is { } tooLong => tooLong,
-            _ => EraseTexts(erased, now),
-        };
+            return refusal;
+        }
 
-    public Decision<OfferingEvent> EraseTexts(OfferingFacts erased, DateTimeOffset now) =>
-        erased == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, erased, now, IsErasure: true);
+        var erased = OfferingFactsFields.All.Erase(stored) with { Texts = [new("nb", ErasedTexts.Untitled, reason)] };
+        return EraseTexts(erased, now).Writing(ExternalItems.EraseStatement(id.Value));
+    }
+
+    /// <summary>Fills the gaps after a restore has deleted texts.</summary>
+    /// <param name="left">The facts with the texts that are left.</param>
+    public Decision<OfferingEvent> ReplaceMissingTexts(OfferingFacts left, DateTimeOffset now) =>
+        EraseTexts(OfferingTexts.MarkUncheckedIfTextsLost(Facts!, left), now);
 
     /// <summary>A host also answers for an offering that only members see.</summary>
     public Decision<OfferingEvent> AnswerAsHost(Caller by, OrganisationId centre, bool agrees, DateTimeOffset now)
@@ -353,9 +396,18 @@ internal sealed partial record Offering
         };
     }
 
-    /// <summary>Forgets days that differed long ago.</summary>
-    public Decision<OfferingEvent> RemoveOldExceptions(DateOnly today) =>
-        Facts is null || Facts.WithoutExpiredDates(today) == Facts ? Decision.AlreadySo : new OfferingTidied(today);
+    /// <summary>Forgets days that differed long ago, with their reasons.</summary>
+    public Decision<OfferingEvent> RemoveOldExceptions(DateOnly today)
+    {
+        if (Facts is null)
+        {
+            return Decision.AlreadySo;
+        }
+
+        var left = Facts.WithoutExpiredDates(today);
+        Decision<OfferingEvent> decision = left == Facts ? Decision.AlreadySo : new OfferingTidied(today);
+        return DeletingOtherTexts(decision, OfferingTexts.HashesIn(left));
+    }
 
     public Offering With(OfferingEvent change) =>
         change switch
@@ -406,6 +458,30 @@ internal sealed partial record Offering
 
     public Offering With(ImmutableArray<OfferingEvent> events) =>
         events.Aggregate(this, (state, change) => state.With(change));
+
+    private Decision<OfferingEvent> WriteIfChanged(OfferingFacts hashed, DateTimeOffset now) =>
+        hashed == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, hashed, now);
+
+    /// <param name="left">The facts with the texts that stay.</param>
+    private Decision<OfferingEvent> EraseTexts(OfferingFacts left, DateTimeOffset now)
+    {
+        var hashed = OfferingTexts.ReplaceWithHashes(left);
+        Decision<OfferingEvent> decision =
+            hashed == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, hashed, now, IsErasure: true);
+        return ReplacingTexts(decision, OfferingTexts.ToStoredTexts(left));
+    }
+
+    /// <summary>An offering keeps no earlier texts, because they may name somebody.</summary>
+    private Decision<OfferingEvent> ReplacingTexts(
+        Decision<OfferingEvent> decision,
+        ImmutableArray<StoredText> texts
+    ) => DeletingOtherTexts(decision.Storing(texts), texts.Select(it => it.Hash));
+
+    /// <summary>The reasons of coordinators stay too, until the owner has read them.</summary>
+    private Decision<OfferingEvent> DeletingOtherTexts(
+        Decision<OfferingEvent> decision,
+        IEnumerable<string> keptHashes
+    ) => decision.DeletingAllExcept([.. keptHashes, .. RemovedFrom.ReasonHashes()]);
 
     private ImmutableArray<HostedDay> HostedDaysFrom(DateTimeOffset now) =>
         State == OfferingState.Published ? HostedDays.OfOffering(Facts!.Times, now) : [];

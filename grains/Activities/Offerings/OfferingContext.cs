@@ -1,7 +1,30 @@
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Networks;
 using NetworkBackend.OpeningHours;
 
 namespace NetworkBackend.Offerings;
+
+/// <summary>Facts that a caller wants to save, before they are validated.</summary>
+/// <param name="StoredFacts">
+/// The current facts with their texts; null if there are none that the caller may see.
+/// </param>
+internal sealed record SentFacts(OrganisationId Owner, OfferingFacts Facts, OfferingFacts? StoredFacts)
+{
+    /// <summary>The networks that the stored facts do not name yet. Only these need the caller's right.</summary>
+    public ImmutableArray<NetworkId> AddedNetworks
+    {
+        get
+        {
+            var storedShownIn = StoredFacts?.ShownIn ?? [];
+            var shownIn = (Facts.ShownIn ?? storedShownIn).RemoveRange(storedShownIn);
+            var membersOf = (Facts.MembersOf ?? []).Except(StoredFacts?.MembersOf ?? []);
+            return shownIn.AddRange(membersOf);
+        }
+    }
+
+    /// <summary>The centre whose premises the place names; an omitted location is the stored one.</summary>
+    public OrganisationId? VenueCentre => (Facts.Place.Location ?? StoredFacts?.Place.Location)?.Centre;
+}
 
 /// <summary>Facts from storage and other grains that the writing of an offering needs.</summary>
 /// <param name="StoredFacts">
@@ -20,6 +43,9 @@ internal sealed record OfferingOwnerContext(bool IsCentre, bool IsClosed);
 /// <param name="StoredFacts">The current facts with their texts; null for a new offering.</param>
 internal sealed record PreparedOffering(OfferingFacts Facts, OfferingFacts HashedFacts, OfferingFacts? StoredFacts)
 {
+    /// <summary>Made once, because a decision can run several times, and search terms are costly.</summary>
+    public ImmutableArray<StoredText> Texts { get; } = OfferingTexts.ToStoredTexts(Facts);
+
     /// <summary>Refuses new texts that are too long.</summary>
     public Refusal? CheckTextLimits() => OfferingFactsFields.All.Check(Facts, StoredFacts);
 }

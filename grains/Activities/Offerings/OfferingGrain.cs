@@ -1,10 +1,7 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Centres;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Deadlines;
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
@@ -13,15 +10,18 @@ namespace NetworkBackend.Offerings;
 [GrainType("offering")]
 internal sealed partial class OfferingGrain(
     IJournal<Offering, OfferingEvent> journal,
-    IEventStore store,
-    AgendaRows agenda,
+    OfferingLookup lookup,
     OfferingSignUps signUps,
     TimeProvider clock
 ) : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
 {
     protected override DateTimeOffset? NextDeadline => Committed.Facts?.NextExpiryTime;
 
-    private DateOnly Today => Oslo.DayOf(Clock.GetUtcNow());
+    private OfferingId Id => new(IdText);
+
+    private DateTimeOffset Now => Clock.GetUtcNow();
+
+    private DateOnly Today => Oslo.DayOf(Now);
 
     public async Task<Outcome<OfferingView>> Create(
         Command command,
@@ -31,16 +31,16 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await CheckOwnerIsActiveCentre(owner, cancellation) is { } refusal)
+        if (await lookup.CheckOwnerIsActiveCentre(owner, cancellation) is { } refusal)
         {
             return refusal;
         }
 
-        return await ValidateAndStore(
+        var stored = await LoadVisibleFacts(command.By, cancellation);
+        return await SaveFacts(
             command,
-            owner,
-            facts,
-            (it, prepared) => it.Create(command.By, owner, prepared, publish, Clock.GetUtcNow()),
+            new SentFacts(owner, facts, stored),
+            (it, prepared) => it.Create(command.By, owner, prepared, publish, Now),
             cancellation
         );
     }
@@ -48,56 +48,20 @@ internal sealed partial class OfferingGrain(
     public async Task<Outcome<OfferingView>> Edit(
         Command command,
         OfferingFacts facts,
+        OfferingEditOptions options,
         CancellationToken cancellation
     )
     {
-        if (await LoadCurrent(cancellation) is not { } current)
-        {
-            return OfferingRefusals.NotFound;
-        }
-
-        return await ValidateAndStore(
-            command,
-            current.State.Owner,
-            facts,
-            (it, prepared) => it.ChangeSeries(command.By, prepared, Clock.GetUtcNow()),
-            cancellation
-        );
-    }
-
-    public async Task<Outcome<OfferingView>> Correct(
-        Command command,
-        OfferingFacts facts,
-        CancellationToken cancellation
-    )
-    {
-        if (await LoadCurrent(cancellation) is not { } current)
-        {
-            return OfferingRefusals.NotFound;
-        }
-
-        return await ValidateAndStore(
-            command,
-            current.State.Owner,
-            facts,
-            (it, prepared) => it.ChangeSeriesOrCorrectTexts(command.By, prepared, Clock.GetUtcNow()),
-            cancellation
-        );
-    }
-
-    public async Task<Outcome<OfferingView>> EditSeries(
-        Command command,
-        OfferingFacts facts,
-        CancellationToken cancellation
-    )
-    {
-        if (await LoadVisibleFacts(command.By, cancellation) is not { } storedFacts)
-        {
-            return OfferingRefusals.NotFound;
-        }
-
-        var times = facts.Times with { Exceptions = storedFacts.Times.Exceptions };
-        return await Edit(command, facts with { Times = times }, cancellation);
+        var stored = await LoadVisibleFacts(command.By, cancellation);
+        var sent = Committed.ToSentFacts(facts, stored, options);
+        return sent.Succeeded
+            ? await SaveFacts(
+                command,
+                sent.Value,
+                (it, prepared) => it.Edit(command.By, prepared, options, Now),
+                cancellation
+            )
+            : sent.Refusal;
     }
 
     public async Task<Outcome<OfferingView>> EditAndPublish(
@@ -106,262 +70,197 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await LoadVisibleFacts(command.By, cancellation) is not { } storedFacts)
-        {
-            return OfferingRefusals.NotFound;
-        }
-
-        var owner = Committed.Owner;
-        var now = Clock.GetUtcNow();
-        if (Offering.CheckOwnerIsActiveCentre(await LoadOwnerContext(cancellation)) is { } refusal)
+        var stored = await LoadVisibleFacts(command.By, cancellation);
+        var sent = Committed.ToSentFacts(facts, stored, OfferingEditOptions.KeepsDates);
+        var refusal = sent.Refusal ?? await lookup.CheckOwnerIsOpen(Committed, cancellation);
+        if (refusal is not null)
         {
             return refusal;
         }
 
-        var changed = facts with { Times = facts.Times with { Exceptions = storedFacts.Times.Exceptions } };
-        return await ValidateAndStore(
+        return await SaveFacts(
             command,
-            owner,
-            changed,
-            (it, prepared) => it.ChangeAndPublish(command.By, prepared, now),
+            sent.Value!,
+            (it, prepared) => it.ChangeAndPublish(command.By, prepared, Now),
             cancellation
         );
     }
 
-    public async Task<Outcome<OfferingView>> Redact(Command command, string reason, CancellationToken cancellation)
+    public async Task<Outcome<OfferingView>> Redact(Command command, string reason, CancellationToken cancellation) =>
+        await LoadVisibleFacts(command.By, cancellation) is { } stored
+            ? await Execute(command, it => it.RedactTextsAfterEnd(command.By, Id, stored, reason, Now), cancellation)
+            : OfferingRefusals.NotFound;
+
+    public Task<Outcome<OfferingView>> AddTime(
+        Command command,
+        DateOnly date,
+        TimeOfDay time,
+        CancellationToken cancellation
+    ) =>
+        ChangeStoredFacts(
+            command,
+            facts => facts.WithTimeAdded(date, time),
+            (it, prepared) => it.ChangeSingleDate(command.By, prepared, Now),
+            cancellation
+        );
+
+    public async Task<Outcome<OfferingView>> SetState(Command command, OfferingState to, CancellationToken cancellation)
     {
-        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
+        if (to == OfferingState.Published && await lookup.CheckOwnerIsOpen(Committed, cancellation) is { } refusal)
         {
-            return OfferingRefusals.NotFound;
+            return refusal;
         }
 
-        var erased = OfferingFactsFields.All.Erase(facts) with { Texts = [new("nb", ErasedTexts.Untitled, reason)] };
-        var hashed = OfferingTexts.ReplaceWithHashes(erased);
-        return await RecordAndEraseEarlierTexts(
+        return await Execute(command, it => it.ChangeState(command.By, to, Now), cancellation);
+    }
+
+    public Task<Outcome<OfferingView>> ChangeDate(
+        Command command,
+        WeeklyException date,
+        CancellationToken cancellation
+    ) =>
+        ChangeStoredFacts(
             command,
-            erased,
-            it => it.RedactTextsAfterEnd(command.By, hashed, reason, Clock.GetUtcNow()),
-            cancellation,
-            ExternalItems.EraseStatement(IdText)
+            facts => facts.WithDateChanged(date),
+            (it, prepared) => it.ChangeSingleDate(command.By, prepared, Now),
+            cancellation
         );
+
+    public Task<Outcome<OfferingView>> SetDateNote(Command command, DateNote note, CancellationToken cancellation) =>
+        ChangeStoredFacts(
+            command,
+            facts => facts.WithNote(note, Today),
+            (it, prepared) => it.ChangeSeriesOrCorrectTexts(command.By, prepared, Now),
+            cancellation
+        );
+
+    public async Task<Refusal?> CancelTimes(Command command, TimeCancellation request, CancellationToken cancellation)
+    {
+        var outcome = await ChangeStoredFacts(
+            command,
+            facts => facts.WithTimesCancelled(request),
+            (it, prepared) => it.ChangeSeries(command.By, prepared, Now),
+            cancellation
+        );
+        return outcome.Refusal;
+    }
+
+    public Task<Outcome<OfferingView>> ExemptFromClosing(
+        Command command,
+        ImmutableArray<DateOnly> days,
+        bool goesOn,
+        CancellationToken cancellation
+    ) =>
+        ChangeStoredFacts(
+            command,
+            facts => facts.WithClosingOverruled(days, goesOn),
+            (it, prepared) => it.ChangeSeries(command.By, prepared, Now),
+            cancellation
+        );
+
+    public Task<Outcome<OfferingView>> RecordHeadCounts(
+        Command command,
+        ImmutableArray<OfferingCountChange> counts,
+        CancellationToken cancellation
+    ) => Execute(command, it => it.Count(command.By, counts, Today), cancellation);
+
+    public Task<Outcome<OfferingView>> RestoreDate(Command command, DateOnly date, CancellationToken cancellation) =>
+        ChangeStoredFacts(
+            command,
+            facts => facts.WithDateRestored(date),
+            (it, prepared) => it.ChangeSingleDate(command.By, prepared, Now),
+            cancellation
+        );
+
+    public Task<Outcome<OfferingView>> ConfirmUpToDate(Command command, CancellationToken cancellation) =>
+        Execute(command, it => it.MarkAsStillCurrent(command.By, Today), cancellation);
+
+    public Task<Outcome<bool>> AnswerAsHost(
+        Command command,
+        OrganisationId centre,
+        bool agrees,
+        CancellationToken cancellation
+    ) => Execute(command, it => it.AnswerAsHost(command.By, centre, agrees, Clock.Now()), _ => agrees, cancellation);
+
+    public async Task ApplyVenueChange(Command command, WatchedChange change, CancellationToken cancellation)
+    {
+        var stored = await LoadVisibleFacts(command.By, cancellation);
+        if (stored?.AfterVenueChange(change) is { } moved)
+        {
+            await Execute(command, it => it.FollowVenue(command.By, moved, Now), cancellation);
+        }
+    }
+
+    public Task<Outcome<NetworkRemoval>> RemoveNetwork(
+        Command command,
+        NetworkRemoval removal,
+        CancellationToken cancellation
+    )
+    {
+        return GrainFactory.RemoveFromNetwork(command.By, removal, Remove, cancellation);
+
+        Task<Outcome<Versioned<Offering>>> Remove(StoredText reason) =>
+            Execute(
+                command,
+                it => it.RemoveNetwork(removal.Network, reason, Clock.Now()),
+                cancellation,
+                CommandOptions.SkipsEmptyCommand
+            );
+    }
+
+    public async Task<Refusal?> AcknowledgeNetworkRemoval(
+        Command command,
+        NetworkId network,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await Execute(
+            command,
+            it => it.AcknowledgeNetworkRemoval(command.By, network, Journal.Stream),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
+        );
+        return outcome.Refusal;
     }
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
         if (await LoadVisibleFacts(command.By, cancellation) is { } left)
         {
-            var facts = OfferingTexts.MarkUncheckedIfTextsLost(Committed.Facts!, left);
-            var hashed = OfferingTexts.ReplaceWithHashes(facts);
-            await RecordAndEraseEarlierTexts(
-                command,
-                facts,
-                it => it.EraseTexts(hashed, Clock.GetUtcNow()),
-                cancellation
-            );
+            await Execute(command, it => it.ReplaceMissingTexts(left, Now), cancellation);
         }
     }
-
-    public async Task<Outcome<OfferingView>> AddTime(
-        Command command,
-        DateOnly date,
-        TimeOfDay time,
-        CancellationToken cancellation
-    )
-    {
-        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
-        {
-            return OfferingRefusals.NotFound;
-        }
-
-        return await ChangeDate(command, facts.Times.ExceptionAddingTime(date, time), cancellation);
-    }
-
-    public async Task<Outcome<OfferingView>> SetState(Command command, OfferingState to, CancellationToken cancellation)
-    {
-        var publishes = to == OfferingState.Published && Committed.Facts is not null;
-        if (publishes && Offering.CheckOwnerIsActiveCentre(await LoadOwnerContext(cancellation)) is { } refusal)
-        {
-            return refusal;
-        }
-
-        return await RecordAndView(command, it => it.ChangeState(command.By, to, Clock.GetUtcNow()), cancellation);
-    }
-
-    public async Task<Outcome<OfferingView>> ChangeDate(
-        Command command,
-        WeeklyException date,
-        CancellationToken cancellation
-    )
-    {
-        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
-        {
-            return OfferingRefusals.NotFound;
-        }
-
-        if (Offering.CheckDateCanBeCancelled(facts.Times, date) is { } refusal)
-        {
-            return refusal;
-        }
-
-        var changed = facts with { Times = facts.Times.With(date) };
-        return await ValidateAndStore(
-            command,
-            Committed.Owner,
-            changed,
-            (it, prepared) => it.ChangeSingleDate(command.By, prepared, Clock.GetUtcNow()),
-            cancellation
-        );
-    }
-
-    public async Task<Outcome<OfferingView>> SetDateNote(Command command, DateNote note, CancellationToken cancellation)
-    {
-        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
-        {
-            return OfferingRefusals.NotFound;
-        }
-
-        var noted = facts.WithNote(note, Today);
-        return noted.Succeeded ? await Correct(command, noted.Value, cancellation) : noted.Refusal;
-    }
-
-    public async Task<Refusal?> CancelTimes(Command command, TimeCancellation request, CancellationToken cancellation)
-    {
-        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
-        {
-            return OfferingRefusals.NotFound;
-        }
-
-        var times = request.Times.Aggregate(facts.Times, (week, time) =>
-            week.WithTimeCancelled(time.Day, time.Starts, request.IsCancelled, request.Reason)
-        );
-        var changed = await Edit(command, facts with { Times = times }, cancellation);
-        return changed.Refusal;
-    }
-
-    public async Task<Outcome<OfferingView>> ExemptFromClosing(
-        Command command,
-        ImmutableArray<DateOnly> days,
-        bool goesOn,
-        CancellationToken cancellation
-    )
-    {
-        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
-        {
-            return OfferingRefusals.NotFound;
-        }
-
-        var changed = facts with
-        {
-            Times = days.Aggregate(facts.Times, (times, day) => times.OverruleClosing(day, goesOn)),
-        };
-        return await Edit(command, changed, cancellation);
-    }
-
-    public async Task<Outcome<OfferingView>> RecordHeadCount(
-        Command command,
-        DateOnly date,
-        int? people,
-        CancellationToken cancellation
-    ) => await RecordAndView(command, it => it.Count(command.By, date, people, Today), cancellation);
-
-    public Task<Outcome<OfferingView>> RecordHeadCounts(
-        Command command,
-        ImmutableArray<OfferingCountChange> counts,
-        CancellationToken cancellation
-    ) => RecordAndView(command, it => it.Count(command.By, counts, Today), cancellation);
-
-    public async Task<Outcome<OfferingView>> RestoreDate(Command command, DateOnly date, CancellationToken cancellation)
-    {
-        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
-        {
-            return OfferingRefusals.NotFound;
-        }
-
-        var restored = facts with { Times = facts.Times.Without(date) };
-        return await ValidateAndStore(
-            command,
-            Committed.Owner,
-            restored,
-            (it, prepared) => it.ChangeSingleDate(command.By, prepared, Clock.GetUtcNow()),
-            cancellation
-        );
-    }
-
-    public async Task<Outcome<OfferingView>> ConfirmUpToDate(Command command, CancellationToken cancellation) =>
-        await RecordAndView(command, it => it.MarkAsStillCurrent(command.By, Today), cancellation);
 
     public async Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation)
     {
-        if (await LoadCurrent(cancellation) is not { } current)
-        {
-            return OfferingRefusals.NotFound;
-        }
-
-        var offering = current.State;
-        var isVisible =
-            offering.IsVisibleTo(by)
-            || offering.IsVisibleTo(by, await IsInMembersOnlyAudience(offering, by, cancellation));
+        var current = await Read(cancellation);
+        var isVisible = await lookup.IsVisibleTo(current.State, by, cancellation);
         return isVisible ? await LoadView(current, by, cancellation) : OfferingRefusals.NotFound;
     }
 
-    public async Task<OrganisationId?> GetCentreIfEnded(CancellationToken cancellation) =>
-        (await LoadCurrent(cancellation))?.State is { IsEndPublic: true } offering ? offering.Owner : null;
+    public async Task<OrganisationId?> GetCentreIfEnded(CancellationToken cancellation)
+    {
+        var current = await Read(cancellation);
+        return current.State.IsEndPublic ? current.State.Owner : null;
+    }
 
     public async Task<PastDateChanges> GetPastDateChanges(Caller by, DateOnly first, CancellationToken cancellation)
     {
-        var offering = (await LoadCurrent(cancellation))?.State;
-        if (offering is null || !by.MayReadFor(offering.Owner) || Oslo.DayOf(offering.Changed) < first)
+        var current = await Read(cancellation);
+        if (!current.State.HasChangesToShow(by, since: first))
         {
             return PastDateChanges.None;
         }
 
         var history = await Journal.ReadHistory(cancellation).Select(it => it.After).ToListAsync(cancellation);
-        var hours = offering.Facts?.Place.Location?.Centre is { } house
-            ? await GrainFactory.Hours(house).Get(cancellation)
-            : null;
-        return PastDateComparison.Compare(history, first, hours?.Value?.Hours, Clock.GetUtcNow());
+        var hours = await lookup.LoadVenueHours(current.State, cancellation);
+        return PastDateComparison.Compare(history, first, hours, Now);
     }
 
-    public async Task<bool> HasBeenPublic(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { State.HasBeenPublic: true };
-
-    public async Task<Outcome<bool>> AnswerAsHost(
-        Command command,
-        OrganisationId centre,
-        bool agrees,
-        CancellationToken cancellation
-    )
+    public async Task<bool> HasBeenPublic(CancellationToken cancellation)
     {
-        var outcome = await RecordAndView(
-            command,
-            it => it.AnswerAsHost(command.By, centre, agrees, Clock.Now()),
-            cancellation
-        );
-        return outcome.Select(_ => agrees);
-    }
-
-    public async Task ApplyVenueChange(Command command, WatchedChange change, CancellationToken cancellation)
-    {
-        if (
-            change is not { Before: { } before, After: { } after }
-            || await LoadVisibleFacts(command.By, cancellation) is not { } facts
-        )
-        {
-            return;
-        }
-
-        var place = OfferingPlaces.FollowCentreMove(facts.Place, before.AsCentreWithHours(), after.AsCentreWithHours());
-        if (place != facts.Place)
-        {
-            var moved = facts with { Place = place };
-            var hashed = OfferingTexts.ReplaceWithHashes(moved);
-            await RecordAndEraseEarlierTexts(
-                command,
-                moved,
-                it => it.ReplaceFacts(command.By, hashed, Clock.GetUtcNow()),
-                cancellation
-            );
-        }
+        var current = await Read(cancellation);
+        return current.State.HasBeenPublic;
     }
 
     protected override void OnCommitted(Decision<OfferingEvent> decision)
@@ -370,127 +269,57 @@ internal sealed partial class OfferingGrain(
         GrainFactory.VenueChangeRelay.TriggerPoll(CancellationToken.None).Ignore();
     }
 
-    /// <summary>Forgets days that differed long ago, with their reasons.</summary>
-    protected override async Task RecordDueEvents(CancellationToken cancellation)
+    protected override Task RecordDueEvents(CancellationToken cancellation)
     {
         var version = Journal.LastCommit.Version;
-        var facts = Committed.Facts!;
         var today = Today;
-        var kept = OfferingTexts.HashesIn(facts.WithoutExpiredDates(today));
         Command command = new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version);
-        var extras = AppendExtras.None with { ExtraStatements = [EraseOtherTextsStatement(kept)] };
-        await Record(command, it => it.RemoveOldExceptions(today), extras, cancellation);
+        return base.Execute(command, it => it.RemoveOldExceptions(today), cancellation);
     }
 
-    /// <summary>Checks facts, and stores them.</summary>
-    private async Task<Outcome<OfferingView>> ValidateAndStore(
+    /// <summary>Saves facts that follow from the stored ones, which the caller must be able to see.</summary>
+    private async Task<Outcome<OfferingView>> ChangeStoredFacts(
         Command command,
-        OrganisationId owner,
-        OfferingFacts facts,
+        Func<OfferingFacts, Outcome<OfferingFacts>> change,
         Func<Offering, PreparedOffering, Decision<OfferingEvent>> decide,
         CancellationToken cancellation
     )
     {
-        if (facts.CheckValid(Today) is { } refusal)
-        {
-            return refusal;
-        }
-
-        var context = await LoadContext(command.By, owner, facts, cancellation);
-        var prepared = Offering.ValidateAndCompleteFacts(facts, context, Oslo.DayOf(ClockWatch.NowOrLastTrustedTime));
-        if (!prepared.Succeeded)
-        {
-            return prepared.Refusal;
-        }
-
-        return await RecordAndEraseEarlierTexts(
-            command,
-            prepared.Value.Facts,
-            it => decide(it, prepared.Value),
-            cancellation
-        );
+        var stored = await LoadVisibleFacts(command.By, cancellation);
+        var changed = stored is null ? OfferingRefusals.NotFound : change(stored);
+        return changed.Succeeded
+            ? await SaveFacts(command, new SentFacts(Committed.Owner, changed.Value, stored), decide, cancellation)
+            : changed.Refusal;
     }
 
-    private async Task<OfferingContext> LoadContext(
-        Caller by,
-        OrganisationId owner,
-        OfferingFacts facts,
+    /// <summary>Facts are validated before the decision, so that invalid ones also refuse a repeated command.</summary>
+    private async Task<Outcome<OfferingView>> SaveFacts(
+        Command command,
+        SentFacts sent,
+        Func<Offering, PreparedOffering, Decision<OfferingEvent>> decide,
         CancellationToken cancellation
     )
     {
-        var storedFacts = await LoadVisibleFacts(by, cancellation);
-        var addedNetworks = (facts.ShownIn ?? storedFacts?.ShownIn ?? [])
-            .RemoveRange(storedFacts?.ShownIn ?? [])
-            .AddRange((facts.MembersOf ?? []).Except(storedFacts?.MembersOf ?? []));
-        if (!await GrainFactory.MayAddNetworks(by, owner, addedNetworks, cancellation))
-        {
-            return new(storedFacts, MayNameNetworks: false, VenueCentre: null);
-        }
-
-        var location = facts.Place.Location ?? storedFacts?.Place.Location;
-        var centres = location?.Centre is { } centre ? await agenda.LoadCentres([centre.Value], cancellation) : [];
-        return new(storedFacts, MayNameNetworks: true, centres.FirstOrDefault());
+        var prepared = await lookup.PrepareFacts(command.By, sent, cancellation);
+        return prepared.Succeeded
+            ? await Execute(command, it => decide(it, prepared.Value), cancellation)
+            : prepared.Refusal;
     }
 
-    /// <summary>The owner of an existing offering, which is always a centre.</summary>
-    private async Task<OfferingOwnerContext> LoadOwnerContext(CancellationToken cancellation) =>
-        new(IsCentre: true, await GrainFactory.IsClosed(Committed.Owner, cancellation));
-
-    /// <summary>Records facts with their texts, and erases all earlier texts.</summary>
-    private async Task<Outcome<OfferingView>> RecordAndEraseEarlierTexts(
-        Command command,
-        OfferingFacts facts,
-        Func<Offering, Decision<OfferingEvent>> decide,
-        CancellationToken cancellation,
-        params ImmutableArray<Statement> otherErasures
-    )
-    {
-        var texts = OfferingTexts.ToStoredTexts(facts);
-        AppendExtras extras = AppendExtras.None with
-        {
-            Texts = texts,
-            ExtraStatements = [EraseOtherTextsStatement(texts.Select(it => it.Hash)), .. otherErasures],
-        };
-        var outcome = await Record(command, it => it.WithHostNotice(decide(it)), extras, cancellation);
-        return await outcome.Then(it => LoadView(it, command.By, cancellation));
-    }
-
-    private async Task<Outcome<OfferingView>> RecordAndView(
+    /// <summary>Adds the notice to a host centre, and answers with the view.</summary>
+    private Task<Outcome<OfferingView>> Execute(
         Command command,
         Func<Offering, Decision<OfferingEvent>> decide,
         CancellationToken cancellation
-    )
-    {
-        var outcome = await Record(command, it => it.WithHostNotice(decide(it)), cancellation);
-        return await outcome.Then(it => LoadView(it, command.By, cancellation));
-    }
+    ) => Execute(command, it => it.WithHostNotice(decide(it)), LoadView, cancellation);
 
     /// <summary>The current facts with their texts; null if the caller may not see them.</summary>
-    private async Task<OfferingFacts?> LoadVisibleFacts(Caller by, CancellationToken cancellation) =>
-        (await Get(by, cancellation)).Value?.Facts;
-
-    private async Task<bool> IsInMembersOnlyAudience(Offering offering, Caller by, CancellationToken cancellation) =>
-        !offering.MembersOf.IsEmpty
-        && by is { Organisation: { } organisation, Role: >= Role.Reader }
-        && await GrainFactory.NetworkQueries.IsMember(offering.MembersOf, organisation, cancellation);
-
-    private async Task<OfferingView> LoadView(Versioned<Offering> current, Caller by, CancellationToken cancellation)
+    private async Task<OfferingFacts?> LoadVisibleFacts(Caller by, CancellationToken cancellation)
     {
-        var offering = current.State;
-        var texts = await store.ReadTexts(Journal.Stream, [.. OfferingTexts.HashesIn(offering.Facts!)], cancellation);
-        return new(
-            new OfferingId(IdText),
-            current.Version,
-            offering.Owner,
-            offering.State,
-            OfferingTexts.WithTexts(offering.Facts!, hash => texts.GetValueOrDefault(hash)),
-            offering.Changed,
-            OfferingCounts.PastYearTotals(offering.Counts, Today),
-            OfferingCounts.VisibleTo(by, offering.Owner, offering.Counts)
-        )
-        {
-            IsHouseDeclined = offering.DeclinedHost is not null,
-            IsUnconfirmed = offering.IsUnconfirmed,
-        };
+        var view = await Get(by, cancellation);
+        return view.Value?.Facts;
     }
+
+    private Task<OfferingView> LoadView(Versioned<Offering> current, Caller by, CancellationToken cancellation) =>
+        lookup.LoadView(Id, Journal.Stream, current, by, cancellation);
 }

@@ -44,6 +44,18 @@ internal static class OfferingPlaces
         return moved?.Town is null ? OfferingRefusals.NotInHouse : moved;
     }
 
+    /// <summary>The facts after a change of a centre; null if that does not move the offering.</summary>
+    public static OfferingFacts? AfterVenueChange(this OfferingFacts facts, WatchedChange change)
+    {
+        if (change is not { Before: { } before, After: { } after })
+        {
+            return null;
+        }
+
+        var place = FollowCentreMove(facts.Place, before.AsCentreWithHours(), after.AsCentreWithHours());
+        return place == facts.Place ? null : facts with { Place = place };
+    }
+
     /// <summary>
     /// The place after a centre has moved. Without a location, a matching street address means its premises.
     /// </summary>

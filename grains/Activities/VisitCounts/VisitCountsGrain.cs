@@ -26,16 +26,20 @@ internal sealed class VisitCountsGrain(
             context = context with { OwnGroups = [.. groups.Select(it => it.Id)] };
         }
 
-        var outcome = await Record(command, it => it.Count(context, changes), cancellation);
         var year = changes.Select(it => it.Tally.First.Year).DefaultIfEmpty(context.Today.Year).Max();
-        return outcome.Select(it => it.State.SumYear(year, context.Today));
+        return await Execute(
+            command,
+            it => it.Count(context, changes),
+            after => after.State.SumYear(year, context.Today),
+            cancellation
+        );
     }
 
     public async Task<Outcome<VisitYear>> Get(Caller by, int? year, CancellationToken cancellation)
     {
+        var current = await Read(cancellation);
         var context = await LoadContext(by, cancellation);
-        var book = (await LoadCurrent(cancellation))?.State ?? VisitBook.Empty;
-        return book.ReadYear(context, year ?? context.Today.Year);
+        return current.State.ReadYear(context, year ?? context.Today.Year);
     }
 
     private async Task<VisitContext> LoadContext(Caller by, CancellationToken cancellation)

@@ -1,7 +1,6 @@
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Restores;
 using NetworkBackend.Shared.Removals;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.CrisisHelp;
 
@@ -34,8 +33,7 @@ internal sealed class HelpWordEdits : IEditedTexts<HelpWordList, HelpWordsEvent>
         DateTimeOffset now
     )
     {
-        var list = JournalJson.Write(DefaultHelpWords.All);
-        StoredText text = new(StoredTextFactory.Hash("", list), Title: "", Summary: "", list);
+        var text = HelpWordList.ToStoredText(DefaultHelpWords.All);
         return (new HelpWordsWritten(text.Hash, now), [text]);
     }
 }

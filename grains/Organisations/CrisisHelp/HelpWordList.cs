@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Formats.Prose;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.CrisisHelp;
 
@@ -27,6 +28,23 @@ internal sealed record HelpWordList
 
     public DateTimeOffset Changed { get; init; }
 
+    /// <summary>The whole list as one text.</summary>
+    public static StoredText ToStoredText(ImmutableArray<HelpEntry> entries)
+    {
+        var list = JournalJson.Write(entries);
+        return new(StoredTextFactory.Hash("", list), Title: "", Summary: "", list);
+    }
+
+    /// <summary>The centres that the entries lead to.</summary>
+    public static ImmutableArray<OrganisationId> CentresIn(ImmutableArray<HelpEntry> entries) =>
+        [
+            .. entries
+                .SelectMany(it => it.LeadsTo)
+                .Where(it => it.Kind == HelpKind.Centre)
+                .Select(it => new OrganisationId(it.Target))
+                .Distinct(),
+        ];
+
     /// <summary>Each centre that a word leads to must exist.</summary>
     public static Refusal? CheckCentresExist(ImmutableArray<OrganisationId> unknown) =>
         unknown.IsEmpty ? null : HelpWordRefusals.NoSuchCentre;
@@ -39,7 +57,6 @@ internal sealed record HelpWordList
         Caller by,
         bool editsForCentre,
         ImmutableArray<HelpEntry> entries,
-        string hash,
         DateTimeOffset now
     )
     {
@@ -58,7 +75,10 @@ internal sealed record HelpWordList
             return tooLong;
         }
 
-        return hash == Hash ? Decision.AlreadySo : new HelpWordsWritten(hash, now);
+        var text = ToStoredText(entries);
+        Decision<HelpWordsEvent> decision =
+            text.Hash == Hash ? Decision.AlreadySo : new HelpWordsWritten(text.Hash, now);
+        return decision.Storing(text).DeletingAllExcept(text.Hash);
     }
 
     /// <summary>True for a number that can be dialled, a path on this site, or an http or https URL.</summary>

@@ -1,5 +1,3 @@
-using NetworkBackend.Shared.Texts;
-
 namespace NetworkBackend.CrisisHelp;
 
 /// <summary>Holds the search words that lead to a helpline, a centre or a page.</summary>
@@ -10,43 +8,34 @@ internal sealed class HelpWordsGrain(
     TimeProvider clock
 ) : EventSourcedGrain<HelpWordList, HelpWordsEvent>(journal), IHelpWordsGrain
 {
+    /// <summary>There is one list, and the default words apply until somebody writes it.</summary>
+    protected override bool Exists => true;
+
     public async Task<Outcome<HelpWordsView>> ReplaceEntries(
         Command command,
         ImmutableArray<HelpEntry> entries,
         CancellationToken cancellation
     )
     {
-        var centres = entries
-            .SelectMany(it => it.LeadsTo)
-            .Where(it => it.Kind == HelpKind.Centre)
-            .Select(it => new OrganisationId(it.Target))
-            .Distinct();
-        var unknown = await GrainFactory.CentreQueries.ListUnknownIds([.. centres], cancellation);
+        var unknown = await GrainFactory.CentreQueries.ListUnknownIds(HelpWordList.CentresIn(entries), cancellation);
         if (HelpWordList.CheckCentresExist(unknown) is { } refusal)
         {
             return refusal;
         }
 
-        var list = JournalJson.Write(entries);
-        StoredText text = new(StoredTextFactory.Hash("", list), "", "", list);
         var editsForCentre = await IsEditorOfAnyCentre(command.By, cancellation);
-        var outcome = await Record(
+        return await Execute(
             command,
-            wordList => wordList.Write(command.By, editsForCentre, entries, text.Hash, clock.GetUtcNow()),
-            AppendExtras.None with
-            {
-                Texts = [text],
-                ExtraStatements = [ErasedTexts.DeleteAllExceptStatement(Journal.Stream, [text.Hash])],
-            },
+            it => it.Write(command.By, editsForCentre, entries, clock.GetUtcNow()),
+            after => new HelpWordsView(after.Version, entries, after.State.Changed),
             cancellation
         );
-        return outcome.Select(it => new HelpWordsView(it.Version, entries, it.State.Changed));
     }
 
     public async Task<Outcome<HelpWordsView>> Get(CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        if (Journal.LastCommit is not { State.Hash: { } hash } current)
+        var current = await Read(cancellation);
+        if (current.State.Hash is not { } hash)
         {
             return new HelpWordsView(0, DefaultHelpWords.All, null);
         }

@@ -32,14 +32,9 @@ internal sealed record HoursTidied(DateOnly On) : HoursEvent;
 /// <summary>
 /// The facts that <see cref="CentreOpeningHours.Put"/> needs. The state has only hashes, so the texts come from here.
 /// </summary>
-/// <param name="SentHours">The new hours with their texts.</param>
 /// <param name="StoredHours">The current hours with their texts; null if there are none.</param>
 /// <param name="ContactChanges">What the new hours have changed in the centre's profile; null for nothing.</param>
-internal readonly record struct HoursContext(
-    CentreHours? SentHours,
-    CentreHours? StoredHours,
-    ContactChanged? ContactChanges = null
-)
+internal readonly record struct HoursContext(CentreHours? StoredHours, ContactChanged? ContactChanges = null)
 {
     /// <summary>Today, as a closing would find it now; null in a dry run.</summary>
     public ClosedDay? Today { get; init; }
@@ -61,10 +56,18 @@ internal sealed record CentreOpeningHours
     /// <summary>Only centres have opening hours.</summary>
     public static Refusal? CheckOwnerIsCentre(bool isCentre) => isCentre ? null : CentreRefusals.NotFound;
 
+    /// <summary>Drops days that differed long ago, and fills in what was omitted.</summary>
+    /// <remarks>An invalid week stays as it was sent, so that <see cref="Put"/> refuses it.</remarks>
+    public static CentreHours CompleteSentHours(CentreHours sent, CentreHours? stored, DateOnly today)
+    {
+        var week = sent.Week.Check() is null ? sent.Week.WithoutExpiredExceptions(today) : sent.Week;
+        return CentreHoursFields.All.KeepOmitted(sent with { Week = week }, stored);
+    }
+
     /// <summary>
-    /// Replaces the hours. Changing them is not checking them: the date stays, unless a newer one is given.
+    /// Replaces the hours, and deletes the earlier texts. Changing them is not checking them: the date stays, unless a newer one is given.
     /// </summary>
-    /// <param name="hours">The hours. Their telephone number and address are not stored here.</param>
+    /// <param name="hours">The hours with their texts. Their telephone number and address are not stored here.</param>
     /// <remarks>
     /// <see cref="CheckOwnerIsCentre"/> comes first, before the journal looks for a repeated command.
     /// </remarks>
@@ -76,52 +79,30 @@ internal sealed record CentreOpeningHours
         HoursContext context
     )
     {
-        var contact = context.ContactChanges;
-        var keptHours = contact is null ? Hours : Hours?.WithoutReplacedContact(contact);
-        var stepFree = hours.StepFree ?? Hours?.StepFree;
-        var complete = hours with
-        {
-            Checked = hours.Checked ?? Hours?.Checked,
-            Telephone = keptHours?.Telephone,
-            Address = keptHours?.Address,
-            StepFree = stepFree == StepFreeEntrance.NotStated ? null : stepFree,
-        };
         if (!by.MayEditFor(centre))
         {
             return HoursRefusals.NotAnEditor;
         }
 
-        if (complete.Week.Check() is { } refusal)
+        var contact = context.ContactChanges;
+        var hashed = WithKeptFields(HoursTexts.WithTextsReplacedByHashes(hours), contact);
+        var refusal = CheckValid(hashed, today) ?? CentreHoursFields.All.Check(hours, context.StoredHours);
+        if (refusal is not null)
         {
             return refusal;
         }
 
-        if (complete.Week.Times.Any(it => it is not { From: null, Until: null }))
-        {
-            return WeeklyRefusals.OwnPeriod;
-        }
-
-        if (complete.Checked > today)
-        {
-            return HoursRefusals.CheckedLater;
-        }
-
-        if (
-            context.SentHours is { } sentHours
-            && CentreHoursFields.All.Check(sentHours, context.StoredHours) is { } tooLong
-        )
-        {
-            return tooLong;
-        }
-
         var closedDays = context.Today is null
             ? Hours?.ClosedDays
-            : ClosedDays.AfterChange(Hours, complete.Week, context.Today);
-        complete = complete with { ClosedDays = closedDays };
+            : ClosedDays.AfterChange(Hours, hashed.Week, context.Today);
+        var complete = hashed with { ClosedDays = closedDays };
         var hasNewContact = contact?.CentreVersion > CentreVersion;
-        return complete == Hours && !hasNewContact
-            ? Decision.AlreadySo
-            : new HoursWritten(complete, contact?.CentreVersion);
+        Decision<HoursEvent> decision =
+            complete == Hours && !hasNewContact
+                ? Decision.AlreadySo
+                : new HoursWritten(complete, contact?.CentreVersion);
+        var texts = HoursTexts.ToStoredTexts(hours);
+        return decision.Storing(texts).DeletingAllExcept([.. texts.Select(it => it.Hash)]);
     }
 
     /// <summary>
@@ -142,11 +123,18 @@ internal sealed record CentreOpeningHours
             _ => new HoursChecked(today),
         };
 
-    /// <summary>Forgets days that differed long ago.</summary>
-    public Decision<HoursEvent> ForgetPastExceptions(DateOnly today) =>
-        Hours is null || Hours.Week.WithoutExpiredExceptions(today) == Hours.Week
-            ? Decision.AlreadySo
-            : new HoursTidied(today);
+    /// <summary>Forgets days that differed long ago, with their reasons.</summary>
+    public Decision<HoursEvent> ForgetPastExceptions(DateOnly today)
+    {
+        if (Hours is null)
+        {
+            return Decision.AlreadySo;
+        }
+
+        var week = Hours.Week.WithoutExpiredExceptions(today);
+        Decision<HoursEvent> decision = week == Hours.Week ? Decision.AlreadySo : new HoursTidied(today);
+        return decision.DeletingAllExcept([.. HoursTexts.HashesIn(Hours with { Week = week })]);
+    }
 
     public CentreOpeningHours With(HoursEvent change) =>
         change switch
@@ -168,4 +156,33 @@ internal sealed record CentreOpeningHours
             },
             _ => this,
         };
+
+    private static Refusal? CheckValid(CentreHours hours, DateOnly today)
+    {
+        if (hours.Week.Check() is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (hours.Week.Times.Any(it => it is not { From: null, Until: null }))
+        {
+            return WeeklyRefusals.OwnPeriod;
+        }
+
+        return hours.Checked > today ? HoursRefusals.CheckedLater : null;
+    }
+
+    /// <summary>New hours with the stored values of the fields that they omit, or cannot change.</summary>
+    private CentreHours WithKeptFields(CentreHours hashed, ContactChanged? contact)
+    {
+        var keptHours = contact is null ? Hours : Hours?.WithoutReplacedContact(contact);
+        var stepFree = hashed.StepFree ?? Hours?.StepFree;
+        return hashed with
+        {
+            Checked = hashed.Checked ?? Hours?.Checked,
+            Telephone = keptHours?.Telephone,
+            Address = keptHours?.Address,
+            StepFree = stepFree == StepFreeEntrance.NotStated ? null : stepFree,
+        };
+    }
 }

@@ -1,8 +1,6 @@
 using NetworkBackend.Centres;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Shared.Deadlines;
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.OpeningHours;
@@ -12,7 +10,7 @@ namespace NetworkBackend.OpeningHours;
 internal sealed class HoursGrain(
     IJournal<CentreOpeningHours, HoursEvent> journal,
     IEventStore store,
-    IReadModel readModel,
+    HoursLookup lookup,
     TimeProvider clock
 ) : ScheduledGrain<CentreOpeningHours, HoursEvent>(journal, clock), IHoursGrain
 {
@@ -24,56 +22,30 @@ internal sealed class HoursGrain(
 
     public async Task<Outcome<HoursView>> SaveHours(Command command, CentreHours hours, CancellationToken cancellation)
     {
-        var isCentre = Exists || (await GrainFactory.CentreQueries.ListUnknownIds([Id], cancellation)).IsEmpty;
+        var stored = await LoadStoredHours(cancellation);
+        var isCentre = Exists || await lookup.IsCentre(Id, cancellation);
         if (CentreOpeningHours.CheckOwnerIsCentre(isCentre) is { } ownerRefusal)
         {
-            DeactivateSoonIfUnknown();
             return ownerRefusal;
         }
 
         var today = Today;
-        if (hours.Week.Check() is null)
+        var complete = CentreOpeningHours.CompleteSentHours(hours, stored, Oslo.DayOf(ClockWatch.NowOrLastTrustedTime));
+        HoursContext context = new(stored)
         {
-            hours = hours with
-            {
-                Week = hours.Week.WithoutExpiredExceptions(Oslo.DayOf(ClockWatch.NowOrLastTrustedTime)),
-            };
-        }
+            Today = await lookup.LoadToday(Id, Committed, complete.Week, cancellation),
+        };
+        var contact = await ChangeProfileContact(command, complete, it => Put(it, contactChanges: null), cancellation);
+        return contact?.Refusal ?? await Execute(command, it => Put(it, contact?.Value), LoadView, cancellation);
 
-        var storedHours = await LoadStoredHours(cancellation);
-        hours = CentreHoursFields.All.KeepOmitted(hours, storedHours);
-        HoursContext context = new(hours, storedHours) { Today = await LoadToday(hours.Week, cancellation) };
-        var texts = HoursTexts.ToStoredTexts(hours);
-        var hashed = HoursTexts.WithTextsReplacedByHashes(hours);
-        var contact = await ChangeProfileContact(
-            command,
-            hours,
-            it => it.Put(command.By, Id, hashed, today, context),
-            cancellation
-        );
-        if (contact?.Refusal is { } refusal)
-        {
-            DeactivateSoonIfUnknown();
-            return refusal;
-        }
-
-        var outcome = await Record(
-            command,
-            it => it.Put(command.By, Id, hashed, today, context with { ContactChanges = contact?.Value }),
-            AppendExtras.None with
-            {
-                Texts = texts,
-                ExtraStatements = [ErasedTexts.DeleteAllExceptStatement(Journal.Stream, texts.Select(it => it.Hash))],
-            },
-            cancellation
-        );
-        return await outcome.Then(it => LoadView(it, cancellation));
+        Decision<HoursEvent> Put(CentreOpeningHours state, ContactChanged? contactChanges) =>
+            state.Put(command.By, Id, complete, today, context with { ContactChanges = contactChanges });
     }
 
     public async Task<Refusal?> PreviewSaveHours(Caller by, CentreHours hours, CancellationToken cancellation)
     {
-        HoursContext context = new(hours, await LoadStoredHours(cancellation));
-        return Committed.Put(by, Id, HoursTexts.WithTextsReplacedByHashes(hours), Today, context).Refusal;
+        HoursContext context = new(await LoadStoredHours(cancellation));
+        return Committed.Put(by, Id, hours, Today, context).Refusal;
     }
 
     public async Task<Outcome<HoursView>> AddException(
@@ -103,18 +75,15 @@ internal sealed class HoursGrain(
         CancellationToken cancellation
     )
     {
+        // The centre may refuse, and a grain for an invented id must be deactivated then too.
+        await Read(cancellation);
         var centre = await GrainFactory.Centre(Id).ChangeContact(command.Step("contact"), right, cancellation);
         if (centre.Succeeded && right != ContactChange.None)
         {
-            await Record(
-                command,
-                it => it.FollowContact(right.ToContactChanged(centre.Value.Version)),
-                AppendExtras.SkipIfNoEvents,
-                cancellation
-            );
+            var changed = right.ToContactChanged(centre.Value.Version);
+            await Execute(command, it => it.FollowContact(changed), cancellation, CommandOptions.SkipsEmptyCommand);
         }
 
-        DeactivateSoonIfUnknown();
         return centre;
     }
 
@@ -122,23 +91,18 @@ internal sealed class HoursGrain(
     {
         // One version of the centre can bring two messages: what the profile has anew, and what staff have confirmed.
         var id = $"hours:{Id}:follow@{changed.CentreVersion}:{changed.Telephone}:{changed.Address}";
-        return Record(
-            new Command(Caller.System, id, ""),
-            it => it.FollowContact(changed),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
-        );
+        Command command = new(Caller.System, id, "");
+        return Execute(command, it => it.FollowContact(changed), cancellation, CommandOptions.SkipsEmptyCommand);
     }
 
-    public async Task<Outcome<HoursView>> ConfirmUpToDate(Command command, CancellationToken cancellation)
+    public Task<Outcome<HoursView>> ConfirmUpToDate(Command command, CancellationToken cancellation) =>
+        Execute(command, it => it.ConfirmHours(command.By, Id, Today), LoadView, cancellation);
+
+    public async Task<Outcome<HoursView>> Get(CancellationToken cancellation)
     {
-        var today = Today;
-        var outcome = await Record(command, it => it.ConfirmHours(command.By, Id, today), cancellation);
-        return await outcome.Then(it => LoadView(it, cancellation));
+        var current = await Read(cancellation);
+        return Exists ? await LoadView(current, Caller.Public, cancellation) : HoursRefusals.NotFound;
     }
-
-    public async Task<Outcome<HoursView>> Get(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current ? await LoadView(current, cancellation) : HoursRefusals.NotFound;
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
@@ -154,22 +118,12 @@ internal sealed class HoursGrain(
         GrainFactory.VenueChangeRelay.TriggerPoll(CancellationToken.None).Ignore();
     }
 
-    /// <summary>Forgets days that differed long ago, with their reasons.</summary>
-    protected override async Task RecordDueEvents(CancellationToken cancellation)
+    protected override Task RecordDueEvents(CancellationToken cancellation)
     {
         var version = Journal.LastCommit.Version;
-        var hours = Committed.Hours!;
         var today = Today;
-        var kept = HoursTexts.HashesIn(hours with { Week = hours.Week.WithoutExpiredExceptions(today) });
-        await Record(
-            new Command(Caller.System, $"hours:{Id}:tidy@{version}", "", version),
-            it => it.ForgetPastExceptions(today),
-            AppendExtras.None with
-            {
-                ExtraStatements = [ErasedTexts.DeleteAllExceptStatement(Journal.Stream, kept)],
-            },
-            cancellation
-        );
+        Command command = new(Caller.System, $"hours:{Id}:tidy@{version}", "", version);
+        return Execute(command, it => it.ForgetPastExceptions(today), cancellation);
     }
 
     /// <summary>
@@ -191,10 +145,8 @@ internal sealed class HoursGrain(
 
         await Journal.ReadNewEvents(cancellation);
         var (state, version) = Journal.LastCommit;
-        var change = HoursContact.ContactChangeInSentHours(
-            sentHours,
-            HoursContact.ShownContact(state.Hours, await LoadProfileContact(cancellation))
-        );
+        var shownContact = HoursContact.ShownContact(state.Hours, await lookup.LoadProfileContact(Id, cancellation));
+        var change = HoursContact.ContactChangeInSentHours(sentHours, shownContact);
         if (change == ContactChange.None || await store.FindCommand(command.Id, cancellation) is not null)
         {
             return null;
@@ -210,46 +162,23 @@ internal sealed class HoursGrain(
         return centre.Select(it => change.ToContactChanged(it.Version));
     }
 
-    /// <summary>Only a change that closes today needs to know where people have come.</summary>
-    private async Task<ClosedDay> LoadToday(WeeklyTimes week, CancellationToken cancellation)
+    /// <summary>The current hours with their texts; null if there are none.</summary>
+    private async Task<CentreHours?> LoadStoredHours(CancellationToken cancellation)
     {
-        var today = Today;
-        var closesToday = week.IsClosedOn(today) && Committed.Hours?.Week.IsClosedOn(today) != true;
-        var visited = closesToday ? await GrainFactory.ProgrammeQueries.ListOfferingsCountedToday(Id, cancellation) : [];
-        return new(today, Clock.Now(), visited);
-    }
-
-    private async Task<CentreHours?> LoadStoredHours(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current
-            ? await HoursTexts.ReadWithTexts(store, Journal.Stream, current.State.Hours!, cancellation)
+        var current = await Read(cancellation);
+        return current.State.Hours is { } hashed
+            ? await HoursTexts.ReadWithTexts(store, Journal.Stream, hashed, cancellation)
             : null;
-
-    /// <summary>Not from the centre's grain, which may be waiting for this one.</summary>
-    private async Task<CentreContact?> LoadProfileContact(CancellationToken cancellation)
-    {
-        var profiles = await readModel.Query(
-            $"SELECT profile FROM centre_row WHERE id = {IdText}",
-            row => JournalJson.Read<CentreProfile>(row.Text("profile")),
-            cancellation
-        );
-        return profiles.FirstOrDefault()?.Contact;
     }
 
-    private async Task<HoursView> LoadView(Versioned<CentreOpeningHours> current, CancellationToken cancellation)
+    /// <summary>The view is the same for every caller.</summary>
+    private async Task<HoursView> LoadView(
+        Versioned<CentreOpeningHours> current,
+        Caller _,
+        CancellationToken cancellation
+    )
     {
         var hours = await HoursTexts.ReadWithTexts(store, Journal.Stream, current.State.Hours!, cancellation);
-        var profile = await LoadProfileContact(cancellation);
-        var shownContact = HoursContact.ShownContact(hours, profile);
-        return new(
-            current.Version,
-            hours with
-            {
-                Telephone = shownContact.Telephone,
-                Address = shownContact.Address,
-            },
-            Seasons.FindUnansweredSeasonQuestion(hours, Today),
-            OpeningDays.AreHoursDueForCheck(hours, Today),
-            HoursContact.ProfileContactWhereHoursDiffer(hours, profile)
-        );
+        return await lookup.LoadView(Id, current.Version, hours, cancellation);
     }
 }

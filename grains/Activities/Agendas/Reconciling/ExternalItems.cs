@@ -123,6 +123,6 @@ internal static class ExternalItemDecisions
             )})
             """
         );
-        return decision with { Statements = [.. decision.Statements, statement] };
+        return decision.Writing(statement);
     }
 }

@@ -18,7 +18,7 @@ internal sealed class LinkedProgramme(
     private readonly CalendarSender _sender = new(grains, centre, by);
 
     /// <summary>Makes the changes that need no answer, and returns what staff are shown.</summary>
-    public async Task<CalendarReview> Follow(CalendarContents contents, CentreProgramme programme)
+    public async Task<CalendarReview> FollowCalendar(CalendarContents contents, CentreProgramme programme)
     {
         CalendarFollower follower = new(_sender, contents);
         await record(by, it => it.Link(Continuations.Find(it, contents)));
@@ -38,7 +38,7 @@ internal sealed class LinkedProgramme(
     }
 
     /// <summary>Carries out staff's answers, and returns the rows that were refused.</summary>
-    public async Task<ImmutableArray<RefusedCalendarRow>> Answer(CalendarReview review, CalendarAnswers answers)
+    public async Task<ImmutableArray<RefusedCalendarRow>> ApplyAnswers(CalendarReview review, CalendarAnswers answers)
     {
         CalendarAnswerer answerer = new(_sender, review.Places, answers);
         List<RefusedCalendarRow> refused = [];

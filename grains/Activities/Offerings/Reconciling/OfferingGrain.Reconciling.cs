@@ -1,5 +1,4 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Centres;
 
 namespace NetworkBackend.Offerings;
 
@@ -13,16 +12,22 @@ internal sealed partial class OfferingGrain
         CancellationToken cancellation
     )
     {
-        var current = await LoadCurrent(cancellation);
-        OfferingReconciler reconciler = new(Committed, reconciliation, wanted, Clock.GetUtcNow());
+        var current = await Read(cancellation);
+        OfferingReconciler reconciler = new(Id, current.State, reconciliation, wanted, Now);
         if (reconciler.CheckCaller(command.By) is { } refusal)
         {
             return refusal;
         }
 
-        return current is null
-            ? await CreateAsWanted(command, reconciliation, reconciler, cancellation)
-            : await ChangeAsWanted(command, reconciliation, reconciler, cancellation);
+        if (!Exists)
+        {
+            return await CreateAsWanted(command, reconciliation.Owner, reconciler, cancellation);
+        }
+
+        // A sender that repeats itself costs no query.
+        return reconciler.IsRepetition
+            ? await ApplyPlanWithoutFacts(command, reconciler, ReconciliationPlan.Nothing, cancellation)
+            : await ChangeAsWanted(command, reconciler, cancellation);
     }
 
     public async Task<Outcome<ProgrammeComparison>> PreviewReconciliation(
@@ -37,113 +42,88 @@ internal sealed partial class OfferingGrain
             return OfferingRefusals.NotFound;
         }
 
-        OfferingReconciler reconciler = new(Committed, reconciliation, wanted, Clock.GetUtcNow());
+        OfferingReconciler reconciler = new(Id, Committed, reconciliation, wanted, Now);
         return reconciler.CheckCaller(by) ?? reconciler.Compare(stored, await HasSignUps(cancellation));
     }
 
     private async Task<Outcome<Reconciled>> CreateAsWanted(
         Command command,
-        Reconciliation reconciliation,
+        OrganisationId owner,
         OfferingReconciler reconciler,
         CancellationToken cancellation
     )
     {
         var facts = reconciler.ToNewFacts();
-        var refusal = facts.Refusal ?? await CheckOwnerIsActiveCentre(reconciliation.Owner, cancellation);
+        var refusal = facts.Refusal ?? await lookup.CheckOwnerIsActiveCentre(owner, cancellation);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var created = await ValidateAndStore(
+        var created = await SaveFacts(
             command,
-            reconciliation.Owner,
-            facts.Value!,
-            (_, prepared) => reconciler.Create(command.By, prepared).WithExternalId(reconciliation, IdText),
+            new SentFacts(owner, facts.Value!, StoredFacts: null),
+            (_, prepared) => reconciler.Create(command.By, prepared),
             cancellation
         );
         return created.Select(_ => new Reconciled(ReconcileResult.Created, Changed: [], Waiting: []));
     }
 
-    /// <remarks>A sender that repeats itself costs no query.</remarks>
     private async Task<Outcome<Reconciled>> ChangeAsWanted(
         Command command,
-        Reconciliation reconciliation,
         OfferingReconciler reconciler,
         CancellationToken cancellation
     )
     {
-        var changedBySender = reconciler.ChangedBySender;
-        if (changedBySender.IsEmpty && reconciliation.Ticked is null or [])
-        {
-            return await RecordPlan(command, reconciliation, reconciler, ReconciliationPlan.Nothing, cancellation);
-        }
-
         var stored = (await LoadVisibleFacts(command.By, cancellation))!;
-        var comparison = reconciler.Compare(stored, await HasSignUps(cancellation));
-        if (!comparison.Succeeded)
+        var planned = reconciler.Plan(stored, await HasSignUps(cancellation));
+        if (!planned.Succeeded)
         {
-            return comparison.Refusal;
+            return planned.Refusal;
         }
 
-        var plan = ReconciliationPlan.Of(reconciliation, comparison.Value, changedBySender);
-        plan = reconciler.ReportWithheldAddress(plan, stored);
-        if (
-            reconciler.MakesOfferingVisible(plan)
-            && await CheckOwnerIsActiveCentre(Committed.Owner, cancellation) is { } closed
-        )
+        var plan = planned.Value;
+        var publishes = reconciler.MakesOfferingVisible(plan);
+        if (publishes && await lookup.CheckOwnerIsActiveCentre(Committed.Owner, cancellation) is { } refusal)
         {
-            return closed;
+            return refusal;
         }
 
-        var facts = reconciler.Apply(stored, plan.Applied);
-        if (facts == stored)
+        if (reconciler.ToChangedFacts(stored, plan) is not { } facts)
         {
-            return await RecordPlan(command, reconciliation, reconciler, plan, cancellation);
+            return await ApplyPlanWithoutFacts(command, reconciler, plan, cancellation);
         }
 
-        // Null would keep the stored networks, tags and day of the last check.
-        var changed = await ValidateAndStore(
+        var changed = await SaveFacts(
             command,
-            Committed.Owner,
-            facts with
-            {
-                ShownIn = facts.ShownIn ?? [],
-                Tags = facts.Tags ?? [],
-                Checked = null,
-            },
-            (_, prepared) => reconciler.Decide(command.By, plan, prepared).WithExternalId(reconciliation, IdText),
+            facts,
+            (_, prepared) => reconciler.Decide(command.By, plan, prepared),
             cancellation
         );
         return changed.Select(_ => plan.ToResult(Committed.IsOff));
     }
 
-    /// <summary>Records a plan that changes no fact, and writes nothing if it has no event.</summary>
-    private async Task<Outcome<Reconciled>> RecordPlan(
+    /// <summary>A plan that writes nothing does not reach the journal, which would look up its command.</summary>
+    private async Task<Outcome<Reconciled>> ApplyPlanWithoutFacts(
         Command command,
-        Reconciliation reconciliation,
         OfferingReconciler reconciler,
         ReconciliationPlan plan,
         CancellationToken cancellation
     )
     {
-        var decision = reconciler.Decide(command.By, plan, prepared: null).WithExternalId(reconciliation, IdText);
+        var decision = reconciler.Decide(command.By, plan, prepared: null);
         if (decision is { Events.IsEmpty: true, Statements.IsEmpty: true, Refusal: null })
         {
             return plan.ToResult(Committed.IsOff);
         }
 
-        var outcome = await Record(command, it => it.WithHostNotice(decision), cancellation);
-        return outcome.Select(it => plan.ToResult(it.State.IsOff));
+        return await Execute(
+            command,
+            it => it.WithHostNotice(decision),
+            after => plan.ToResult(after.State.IsOff),
+            cancellation
+        );
     }
 
-    private Task<bool> HasSignUps(CancellationToken cancellation) =>
-        signUps.AnyForComingDates(new OfferingId(IdText), Clock.GetUtcNow(), cancellation);
-
-    private async Task<Refusal?> CheckOwnerIsActiveCentre(OrganisationId owner, CancellationToken cancellation)
-    {
-        var notCentres = await GrainFactory.CentreQueries.ListUnknownIds([owner], cancellation);
-        var isClosed = notCentres.IsEmpty && await GrainFactory.IsClosed(owner, cancellation);
-        return Offering.CheckOwnerIsActiveCentre(new OfferingOwnerContext(IsCentre: notCentres.IsEmpty, isClosed));
-    }
+    private Task<bool> HasSignUps(CancellationToken cancellation) => signUps.AnyForComingDates(Id, Now, cancellation);
 }

@@ -6,6 +6,7 @@ namespace NetworkBackend.Offerings;
 
 /// <summary>Works out how an offering differs from what a sender wants, and what changes. Pure.</summary>
 internal sealed class OfferingReconciler(
+    OfferingId id,
     Offering offering,
     Reconciliation reconciliation,
     WantedOffering wanted,
@@ -20,6 +21,9 @@ internal sealed class OfferingReconciler(
 
     /// <summary>The fields that the sender has changed since last time.</summary>
     public ImmutableArray<ProgrammeField> ChangedBySender => [.. _sent.FindChanged(_digests), .. FindChangedSchedule()];
+
+    /// <summary>True if the sender says the same as last time, and staff have ticked nothing.</summary>
+    public bool IsRepetition => ChangedBySender.IsEmpty && reconciliation.Ticked is null or [];
 
     private DateOnly Today => Oslo.DayOf(now);
 
@@ -74,7 +78,8 @@ internal sealed class OfferingReconciler(
             .Then(_ => new OfferingSent(sent))
             .Then(_ =>
                 wanted.State == WantedState.Draft ? Decision.AlreadySo : new OfferingMoved(OfferingState.Published, now)
-            );
+            )
+            .WithExternalId(reconciliation, id.Value);
     }
 
     /// <param name="stored">The offering's facts with their texts.</param>
@@ -94,41 +99,30 @@ internal sealed class OfferingReconciler(
         return new ProgrammeComparison(state is null ? [.. differences] : [.. differences, state], hasSignUps);
     }
 
-    /// <summary>Tells a program, once for each change of its place, that its address is not published.</summary>
-    public ReconciliationPlan ReportWithheldAddress(ReconciliationPlan plan, OfferingFacts stored)
-    {
-        var hasNewAddress = wanted.Place?.Address is { Length: > 0 } && plan.Settled.Contains(ProgrammeField.Place);
-        var isWithheld = hasNewAddress && WantedOfferingFields.WithholdsAddress(stored.Place, wanted);
-        return isWithheld && reconciliation.Sender == ProgrammeSender.Program
-            ? plan with
-            {
-                Waiting = plan.Waiting.Add(ProgrammeField.Place),
-            }
-            : plan;
-    }
+    /// <summary>Which of the differences are applied, and which wait for staff.</summary>
+    public Outcome<ReconciliationPlan> Plan(OfferingFacts stored, bool hasSignUps) =>
+        Compare(stored, hasSignUps)
+            .Select(it => ReportWithheldAddress(ReconciliationPlan.Of(reconciliation, it, ChangedBySender), stored));
 
-    /// <summary>The facts with the wanted values of some fields.</summary>
-    public OfferingFacts Apply(OfferingFacts stored, ImmutableArray<ProgrammeField> fields)
+    /// <summary>The facts after a plan; null if it changes none.</summary>
+    public SentFacts? ToChangedFacts(OfferingFacts stored, ReconciliationPlan plan)
     {
-        var facts = WantedOfferingFields.All.Apply(stored, wanted, fields);
-        if (fields.Contains(ProgrammeField.Translations))
+        var facts = Apply(stored, plan.Applied);
+        if (facts == stored)
         {
-            facts = WithoutWithdrawnTranslations(facts);
+            return null;
         }
 
-        if (fields.Contains(ProgrammeField.Times))
-        {
-            facts = facts with { Times = Schedule.ApplyTimes(facts.Times, offering.State == OfferingState.Draft) };
-        }
-
-        return fields.Contains(ProgrammeField.Dates) ? facts with { Times = Schedule.ApplyDates(facts.Times) } : facts;
+        // Null would keep the stored networks, tags and day of the last check.
+        var complete = facts with { ShownIn = facts.ShownIn ?? [], Tags = facts.Tags ?? [], Checked = null };
+        return new(offering.Owner, complete, stored);
     }
 
     /// <summary>A closed centre can neither publish a draft nor bring back what has ended.</summary>
     public bool MakesOfferingVisible(ReconciliationPlan plan) =>
         plan.Applied.Contains(ProgrammeField.State) && TargetState is OfferingState.Published or OfferingState.Paused;
 
-    /// <param name="prepared">The result of <see cref="Apply"/>; null if no fact changes.</param>
+    /// <param name="prepared">The result of <see cref="ToChangedFacts"/>; null if no fact changes.</param>
     public Decision<OfferingEvent> Decide(Caller by, ReconciliationPlan plan, PreparedOffering? prepared)
     {
         var target = plan.Applied.Contains(ProgrammeField.State) ? TargetState : null;
@@ -153,15 +147,45 @@ internal sealed class OfferingReconciler(
 
         // An offering that has ended cannot change, so it ends last and returns first.
         Decision<OfferingEvent> decision = events.ToImmutableArray();
-        return offering.State == OfferingState.Ended
-            ? decision.Then(Move).Then(Write)
-            : decision.Then(Write).Then(Move);
+        var complete =
+            offering.State == OfferingState.Ended ? decision.Then(Move).Then(Write) : decision.Then(Write).Then(Move);
+        return complete.WithExternalId(reconciliation, id.Value);
 
         Decision<OfferingEvent> Move(ImmutableArray<OfferingEvent> earlier) =>
             target is { } state ? new OfferingMoved(state, now) { Sender = reconciliation.Sender } : Decision.AlreadySo;
 
         Decision<OfferingEvent> Write(ImmutableArray<OfferingEvent> earlier) =>
             prepared is null ? Decision.AlreadySo : offering.With(earlier).ChangeSingleDate(by, prepared, now);
+    }
+
+    /// <summary>Tells a program, once for each change of its place, that its address is not published.</summary>
+    private ReconciliationPlan ReportWithheldAddress(ReconciliationPlan plan, OfferingFacts stored)
+    {
+        var hasNewAddress = wanted.Place?.Address is { Length: > 0 } && plan.Settled.Contains(ProgrammeField.Place);
+        var isWithheld = hasNewAddress && WantedOfferingFields.WithholdsAddress(stored.Place, wanted);
+        return isWithheld && reconciliation.Sender == ProgrammeSender.Program
+            ? plan with
+            {
+                Waiting = plan.Waiting.Add(ProgrammeField.Place),
+            }
+            : plan;
+    }
+
+    /// <summary>The facts with the wanted values of some fields.</summary>
+    private OfferingFacts Apply(OfferingFacts stored, ImmutableArray<ProgrammeField> fields)
+    {
+        var facts = WantedOfferingFields.All.Apply(stored, wanted, fields);
+        if (fields.Contains(ProgrammeField.Translations))
+        {
+            facts = WithoutWithdrawnTranslations(facts);
+        }
+
+        if (fields.Contains(ProgrammeField.Times))
+        {
+            facts = facts with { Times = Schedule.ApplyTimes(facts.Times, offering.State == OfferingState.Draft) };
+        }
+
+        return fields.Contains(ProgrammeField.Dates) ? facts with { Times = Schedule.ApplyDates(facts.Times) } : facts;
     }
 
     /// <summary>A sender that names the offering's times or title says that it still exists.</summary>

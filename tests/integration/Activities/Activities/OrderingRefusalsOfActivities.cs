@@ -136,9 +136,15 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
         var codes = await evaluation.OpenAndCreateCodes(ByEditor(), 1, default);
         EvaluationAnswer wordy = new("best", Value: null, tooLong);
 
-        await Refused("evaluation.not_participant", evaluation.SubmitAnswers(ByReader(), code: null, [wordy, wordy], default));
+        await Refused(
+            "evaluation.not_participant",
+            evaluation.SubmitAnswers(ByReader(), code: null, [wordy, wordy], default)
+        );
         await Refused("evaluation.code", evaluation.SubmitAnswers(ByReader(), "wrong", [wordy, wordy], default));
-        await Refused("evaluation.answers", evaluation.SubmitAnswers(ByReader(), codes.Value[0], [wordy, wordy], default));
+        await Refused(
+            "evaluation.answers",
+            evaluation.SubmitAnswers(ByReader(), codes.Value[0], [wordy, wordy], default)
+        );
         await Refused("text.too_long", evaluation.SubmitAnswers(ByReader(), codes.Value[0], [wordy], default));
     }
 
@@ -178,13 +184,16 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
     {
         var wordy = group with { FirstTime = tooLong };
         await Accepted(Create(ByEditor(), group));
-        await Refused("text.too_long", Offering.Edit(ByEditor(), wordy, default));
+        await Refused("text.too_long", Offering.Edit(ByEditor(), wordy, OfferingEditOptions.None, default));
         await Refused("text.too_long", Offering.EditAndPublish(ByEditor(), wordy, default));
         await Refused("offering.not_ended", Offering.Redact(ByEditor(), tooLong, default));
 
         await Accepted(Offering.SetState(ByEditor(), OfferingState.Ended, default));
-        await Refused("offering.ended", Offering.Edit(ByEditor(), wordy, default));
-        await Refused("text.too_long", Offering.Correct(ByEditor(), wordy, default));
+        await Refused("offering.ended", Offering.Edit(ByEditor(), wordy, OfferingEditOptions.None, default));
+        await Refused(
+            "text.too_long",
+            Offering.Edit(ByEditor(), wordy, OfferingEditOptions.CorrectsTextsAfterEnd, default)
+        );
         await Refused("text.too_long", Offering.Redact(ByEditor(), tooLong, default));
     }
 

@@ -76,7 +76,9 @@ public class KnowingTheWeek
                 Assert.Single(await grains.OfferingQueries.List(editor, new("kbt"), null, 10, none)).Facts.FirstTime
             );
 
-            await offering.Edit(Next(), group with { FirstTime = "Noen møter deg i døra." }, none).Succeeds();
+            await offering
+                .Edit(Next(), group with { FirstTime = "Noen møter deg i døra." }, OfferingEditOptions.None, none)
+                .Succeeds();
             await offering.SetState(Next(), OfferingState.Published, none).Succeeds();
             Assert.Equal(
                 "Noen møter deg i døra.",
@@ -192,9 +194,9 @@ public class KnowingTheWeek
 
     private static async Task<Occurrence[]> DatesOf(IGrainFactory grains, string? place) =>
         [
-            .. (await grains.AgendaQueries.ListOccurrences(new(first, last) { Place = place }, null, 2000, none)).Items.Where(it =>
-                it.Offering?.Id.Value == "off-aaaaaaaa"
-            ),
+            .. (
+                await grains.AgendaQueries.ListOccurrences(new(first, last) { Place = place }, null, 2000, none)
+            ).Items.Where(it => it.Offering?.Id.Value == "off-aaaaaaaa"),
         ];
 
     private Command Next() => new(Caller.System, $"offering-{++_commands}", "");

@@ -2,6 +2,7 @@ using AngleSharp.Dom;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Minutes;
+using NetworkBackend.Offerings;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Updates;
 using NetworkBackend.Weekly;
@@ -225,11 +226,15 @@ public class FindingANameInTexts(RunningGateway gateway)
             Exceptions = [new(day, Until: null, Times: [], Reason: $"{Name} er borte")],
         };
         var hours = Grains.Hours(new(centre));
-        await hours.SaveHours(ByEditorOf(centre), new(week, NetworkBackend.OpeningHours.Visits.WalkIn), default).Succeeds();
+        await hours
+            .SaveHours(ByEditorOf(centre), new(week, NetworkBackend.OpeningHours.Visits.WalkIn), default)
+            .Succeeds();
         var created = await gateway.Operator.Post("/v1/offerings", ExampleItems.Of("offerings", centre)).IsStatus(201);
         var offering = Grains.Offering(new(created.Text("id")));
         var facts = (await offering.Get(Caller.Public, default)).Value!.Facts;
-        await offering.Edit(ByEditorOf(centre), facts with { Times = week }, default).Succeeds();
+        await offering
+            .Edit(ByEditorOf(centre), facts with { Times = week }, OfferingEditOptions.None, default)
+            .Succeeds();
         using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         var hits = await Search(leader, centre);

@@ -208,7 +208,15 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     private async Task CorrectOffering(OfferingId id)
     {
         var offering = await AssertSucceeded(grains.Offering(id).Get(_leader, default));
-        await grains.Offering(id).Correct(By, Corrected(OfferingFactsFields.All, offering.Facts), default).Succeeds();
+        await grains
+            .Offering(id)
+            .Edit(
+                By,
+                Corrected(OfferingFactsFields.All, offering.Facts),
+                OfferingEditOptions.CorrectsTextsAfterEnd,
+                default
+            )
+            .Succeeds();
     }
 
     /// <summary>The announcement's hit leads to the joint text, whose own hit names the part.</summary>
@@ -267,7 +275,10 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     private async Task CorrectHours()
     {
         var stored = await AssertSucceeded(grains.Hours(organisation).Get(default));
-        await grains.Hours(organisation).SaveHours(By, Corrected(CentreHoursFields.All, stored.Hours), default).Succeeds();
+        await grains
+            .Hours(organisation)
+            .SaveHours(By, Corrected(CentreHoursFields.All, stored.Hours), default)
+            .Succeeds();
     }
 
     private async Task CorrectMember()
@@ -282,7 +293,10 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     private async Task CorrectNetwork(NetworkId id)
     {
         var network = await AssertSucceeded(grains.Network(id).Get(default));
-        await grains.Network(id).SaveProfile(By, Corrected(NetworkProfileFields.All, network.Profile), default).Succeeds();
+        await grains
+            .Network(id)
+            .SaveProfile(By, Corrected(NetworkProfileFields.All, network.Profile), default)
+            .Succeeds();
     }
 
     private async Task CorrectHelpWords()

@@ -108,7 +108,9 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
             await AssertSucceeded(silo.Grains.StaffTaskQueries.List(leader, Sagatun, after: null, 100, default)),
             it => it.Type == "restore.texts"
         );
-        Assert.Contains(await silo.Grains.HelpWordQueries.ListMatches("krise", "nb", default), it => it.Target == "116 123");
+        Assert.Contains(await silo.Grains.HelpWordQueries.ListMatches("krise", "nb", default), it =>
+            it.Target == "116 123"
+        );
         Assert.NotEmpty(await silo.Grains.HelpWordQueries.ListMatches("rus", "nb", default));
     }
 
@@ -195,12 +197,28 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
             await AssertSucceeded(
                 Grains
                     .Offering(group)
-                    .Edit(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default)
+                    .Edit(
+                        By(),
+                        Cleared(OfferingFactsFields.All, facts) with
+                        {
+                            Texts = [clean],
+                        },
+                        OfferingEditOptions.None,
+                        default
+                    )
             );
             await AssertSucceeded(
                 Grains
                     .Offering(corrected)
-                    .Correct(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default)
+                    .Edit(
+                        By(),
+                        Cleared(OfferingFactsFields.All, facts) with
+                        {
+                            Texts = [clean],
+                        },
+                        OfferingEditOptions.CorrectsTextsAfterEnd,
+                        default
+                    )
             );
             await AssertSucceeded(Grains.Offering(ended).Redact(By(), Why, default));
         };

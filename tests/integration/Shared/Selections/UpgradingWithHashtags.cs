@@ -1,3 +1,4 @@
+using NetworkBackend.Offerings;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Silo.Storage.Schema;
@@ -51,7 +52,15 @@ public sealed class UpgradingWithHashtags
         ];
         await silo
             .Grains.Offering(offering.Id)
-            .Edit(new(Caller.System, "tag", ""), offering.Facts with { Tags = ["#tur"] }, default);
+            .Edit(
+                new(Caller.System, "tag", ""),
+                offering.Facts with
+                {
+                    Tags = ["#tur"],
+                },
+                OfferingEditOptions.None,
+                default
+            );
         Assert.True(await RebuildsAfter(silo, "SELECT 1"));
     }
 

@@ -32,7 +32,13 @@ public class RepeatingASendersEnding
 
         var restored = backup.With(removals.DecideRepeatedRemoval(backup, step, new("", now)).Events);
 
-        OfferingReconciler reconciler = new(restored, program, new() { State = WantedState.Published }, now);
+        OfferingReconciler reconciler = new(
+            new("group"),
+            restored,
+            program,
+            new() { State = WantedState.Published },
+            now
+        );
         var comparison = reconciler.Compare(WantedOfferingFields.Defaults, hasSignUps: false);
         Assert.Equal(OfferingState.Ended, restored.State);
         Assert.Equal(

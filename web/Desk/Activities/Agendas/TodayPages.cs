@@ -101,7 +101,7 @@ internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : ID
         }
 
         var command = request.CreateCommand($":{id}@{count.Day:O}", stored.Value.Version);
-        var counted = await offering.RecordHeadCount(command, count.Day, count.People, cancellation);
+        var counted = await offering.RecordHeadCounts(command, [new(count.Day, count.People)], cancellation);
         return counted.Refusal;
     }
 

@@ -70,9 +70,10 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             && !request.SubmittedFields.ContainsKey("kl-fra-0")
         )
         {
+            var editedFacts = EndedOfferingForm.ReadFactsWithEditedTexts(storedForm, request);
             var corrected = await grains
                 .Offering(ended.Id)
-                .Correct(edit.Command, EndedOfferingForm.ReadFactsWithEditedTexts(storedForm, request), cancellation);
+                .Edit(edit.Command, editedFacts, OfferingEditOptions.CorrectsTextsAfterEnd, cancellation);
             return corrected.Select(_ => RedirectToOffering(request, OfferingMessages.ChangesSaved));
         }
 
@@ -109,7 +110,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
 
         var saved = publishes
             ? await grains.Offering(before.Id).EditAndPublish(edit.Command, facts, cancellation)
-            : await grains.Offering(before.Id).EditSeries(edit.Command, facts, cancellation);
+            : await grains.Offering(before.Id).Edit(edit.Command, facts, OfferingEditOptions.KeepsDates, cancellation);
         var address = UnchangedTranslations.AddToUrl(
             request.Context.Links.Offering(before.Id),
             before.Facts.Texts,
@@ -166,7 +167,9 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             Times = OtherDaysForm.EraseChosenReason(request, savedOffering.Facts.Times),
         };
         var command = request.CreateCommand(expected: savedOffering.Version);
-        var corrected = await grains.Offering(savedOffering.Id).Correct(command, facts, cancellation);
+        var corrected = await grains
+            .Offering(savedOffering.Id)
+            .Edit(command, facts, OfferingEditOptions.CorrectsTextsAfterEnd, cancellation);
         return corrected.Succeeded
             ? DeskResponse.Redirect(request.Context.Links.Offering(savedOffering.Id), OfferingMessages.ReasonErased)
             : await Show(request.WithError(corrected.Refusal), cancellation);

@@ -3,6 +3,17 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Web.Desk.OpeningHours;
 
+/// <summary>What a form for days that differ asks for.</summary>
+internal enum OtherDaysAction
+{
+    Add,
+    Remove,
+    EraseReason,
+
+    /// <summary>Lets an exception's times apply also on days that are usually closed.</summary>
+    Widen,
+}
+
 /// <summary>Reads the forms for days that differ from other weeks.</summary>
 internal static class OtherDaysForm
 {
@@ -25,6 +36,16 @@ internal static class OtherDaysForm
         ("kl-fra", "kl-til"),
         ("kl-fra-2", "kl-til-2"),
     ];
+
+    /// <summary>Each button in the list has a name of its own. The form for a new exception has none of these.</summary>
+    public static OtherDaysAction ReadAction(DeskRequest request) =>
+        request switch
+        {
+            _ when request.HasField(Remove) => OtherDaysAction.Remove,
+            _ when request.HasField(EraseReason) => OtherDaysAction.EraseReason,
+            _ when request.HasField(Widen) => OtherDaysAction.Widen,
+            _ => OtherDaysAction.Add,
+        };
 
     /// <summary>
     /// The new exception, or what is wrong with the form. Without a button, as after Enter, it is open if the form has
@@ -71,17 +92,10 @@ internal static class OtherDaysForm
     }
 
     /// <summary>
-    /// The times after a button in the list. An exception that a colleague has removed meanwhile stays away.
+    /// The times with the chosen exception also on closed days. One that a colleague has removed meanwhile stays away.
     /// </summary>
-    public static WeeklyTimes WidenOrEraseChosenReason(DeskRequest request, WeeklyTimes week)
-    {
-        if (request.HasField(EraseReason))
-        {
-            return EraseChosenReason(request, week);
-        }
-
-        return FindChosen(request, Widen, week) is { } chosen ? week.With(chosen with { OnClosedDays = true }) : week;
-    }
+    public static WeeklyTimes WidenChosenException(DeskRequest request, WeeklyTimes week) =>
+        FindChosen(request, Widen, week) is { } chosen ? week.With(chosen with { OnClosedDays = true }) : week;
 
     /// <summary>The exception whose button was pressed; null if it is gone.</summary>
     public static WeeklyException? FindChosen(DeskRequest request, string button, WeeklyTimes week) =>

@@ -180,7 +180,9 @@ public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLife
         var dinner = gateway.Services.GetRequiredService<IGrainFactory>().Offering(id);
         var facts = (await dinner.Get(Caller.System, default)).Value!.Facts;
         var edited = facts with { Price = "60 kr", Place = facts.Place with { Address = null } };
-        await dinner.Edit(new(Caller.System, gateway.UniqueName("edit"), ""), edited, default).Succeeds();
+        await dinner
+            .Edit(new(Caller.System, gateway.UniqueName("edit"), ""), edited, OfferingEditOptions.None, default)
+            .Succeeds();
 
         await _desk.PasteAndSave("Navn;Når;Sted;Pris;For hvem\nMiddag;onsdag 16-18;Loftet, Prøvegata 1;40;unge");
 
