@@ -41,7 +41,9 @@ internal static class Responses
                 }
                 else
                 {
-                    await Time("activation", book, () => Done(silo.Grains.Consultation(book.Id).GetSection(by, 1, none)));
+                    await Time("activation", book, () =>
+                        Done(silo.Grains.Consultation(book.Id).GetSection(by, 1, none))
+                    );
                 }
             }
 
@@ -162,14 +164,16 @@ internal static class Responses
         );
         await Time("reading it", book, () => Done(grain.GetSection(by, 1, none)));
         await Time("a comment", book, () => Done(grain.AddComment(Does(), new NewComment(1, null, "Merknad"), none)));
-        await Time("the last page of comments", book, () => Done(grain.ListComments(by, 1, book.Comments - 10, 20, none)));
+        await Time("the last page of comments", book, () =>
+            Done(grain.ListComments(by, 1, book.Comments - 10, 20, none))
+        );
         var id = 0;
         await Time("an amendment, proposed", book, async () =>
             id = Done(await grain.ProposeAmendment(Does(), 1, new(version + 1, 0, 4, "Lang"), none)).Amendment.Id
         );
         await Time("an amendment, accepted", book, () =>
             Done(
-                grain.AcceptAndMergeAmendment(
+                grain.AcceptAmendment(
                     Does(),
                     new AmendmentAcceptance(id, BasedOn: null, Text: null, Confirmed: []),
                     none

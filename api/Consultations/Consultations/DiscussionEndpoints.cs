@@ -174,7 +174,10 @@ internal static class DiscussionEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Consultation(id).GetAmendment(caller, number, cancellation)).ToResult(AmendmentShownResponse.From);
+    ) =>
+        (await grains.Consultation(id).GetAmendment(caller, number, cancellation)).ToResult(
+            AmendmentShownResponse.From
+        );
 
     private static async Task<ApiResult<AmendmentShownResponse>> AcceptAmendment(
         ConsultationId id,
@@ -186,12 +189,12 @@ internal static class DiscussionEndpoints
     {
         var outcome = await grains
             .Consultation(id)
-            .AcceptAndMergeAmendment(
+            .AcceptAmendment(
                 write.Command,
                 new AmendmentAcceptance(number, BasedOn: null, Text: null, Confirmed: []),
                 cancellation
             );
-        return outcome.ToResult(AmendmentShownResponse.From);
+        return await outcome.ToResultWithDiff(grains.Consultation(id), write.Command.By, cancellation);
     }
 
     private static async Task<ApiResult<AmendmentShownResponse>> AcceptRewordedAmendment(
@@ -203,8 +206,8 @@ internal static class DiscussionEndpoints
     )
     {
         AmendmentAcceptance acceptance = new(number, write.Body.BasedOn, write.Body.Text, Confirmed: []);
-        var outcome = await grains.Consultation(id).AcceptAndMergeAmendment(write.Command, acceptance, cancellation);
-        return outcome.ToResult(AmendmentShownResponse.From);
+        var outcome = await grains.Consultation(id).AcceptAmendment(write.Command, acceptance, cancellation);
+        return await outcome.ToResultWithDiff(grains.Consultation(id), write.Command.By, cancellation);
     }
 
     private static async Task<ApiResult<AmendmentShownResponse>> RejectAmendment(
@@ -218,7 +221,7 @@ internal static class DiscussionEndpoints
         var outcome = await grains
             .Consultation(id)
             .RejectAmendment(write.Command, number, write.Body.Reason, cancellation);
-        return outcome.ToResult(AmendmentShownResponse.From);
+        return await outcome.ToResultWithDiff(grains.Consultation(id), write.Command.By, cancellation);
     }
 
     private static async Task<ApiResult<CommentResponse>> AddComment(

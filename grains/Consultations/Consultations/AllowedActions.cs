@@ -55,9 +55,9 @@ internal sealed class AllowedActions(Consultation jointText, Caller by, DateTime
             ResponseAction.ArrangeSections => Response.CheckCanReorderSections(CallerWorkContext) is null,
             ResponseAction.Discuss => CanDiscuss,
             ResponseAction.DecideAmendment => Response
-                .OpenAmendments.DistinctBy(it => it.Section)
+                .Amendments.Open.DistinctBy(it => it.Section)
                 .Any(CanDecideAmendment),
-            ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty && CanDiscuss,
+            ResponseAction.RenewAmendment => !Response.Amendments.Open.IsEmpty && CanDiscuss,
             ResponseAction.ConfirmFinding => Response.PersonalDataFindings.Any(CanConfirmFinding),
             ResponseAction.BeginSigning => CanBeginSigning(),
             ResponseAction.GiveVerdict => Response.CheckCanGiveVerdict(
@@ -94,7 +94,7 @@ internal sealed class AllowedActions(Consultation jointText, Caller by, DateTime
     }
 
     private bool CanDecideAmendment(OpenAmendment amendment) =>
-        Response.CheckCanDecideAmendment(CallerWorkContext, amendment.Id) is null;
+        new AmendmentDecisions(Response, CallerWorkContext).CheckCanDecide(amendment.Id) is null;
 
     private bool CanBeginResponse(bool coordinates)
     {

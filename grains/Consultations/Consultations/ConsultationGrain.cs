@@ -79,27 +79,6 @@ internal sealed partial class ConsultationGrain(
         base.OnCommitted(decision);
     }
 
-    private Task<Outcome<ResponseView>> RecordWithReason(
-        Command command,
-        string? words,
-        Func<Consultation, string?, Decision<ConsultationEvent>> decide,
-        CancellationToken cancellation
-    )
-    {
-        var (_, storedTexts, refusal) = ResponseTexts.NormaliseTextForStorage(words);
-        if (refusal is not null)
-        {
-            return Task.FromResult<Outcome<ResponseView>>(refusal);
-        }
-
-        return RecordAndViewResponse(
-            command,
-            it => decide(it, storedTexts.FirstOrDefault()?.Hash),
-            ExtrasWithTexts(storedTexts),
-            cancellation
-        );
-    }
-
     private async Task<ConsultationView> BuildView(
         Versioned<Consultation> current,
         Caller by,
@@ -112,27 +91,10 @@ internal sealed partial class ConsultationGrain(
         CancellationToken cancellation
     ) => views.BuildView(Id, current, by, cancellation);
 
-    private async Task<Outcome<ResponseView>> RecordAndViewResponse(
-        Command command,
-        Func<Consultation, Decision<ConsultationEvent>> decide,
-        AppendExtras extras,
-        CancellationToken cancellation
-    )
-    {
-        var outcome = await Record(command, decide, extras, cancellation);
-        return await outcome.Then(it => views.BuildView(Id, it, command.By, cancellation));
-    }
-
     protected override Task Deliver(long version, string message) => outbox.Deliver(Id, Journal, version, message);
 
     private ResponseWorkContext WorkContextFor(Consultation state, Command command) =>
         state.WorkContextFor(command.By, Clock.Now());
-
-    private static AppendExtras ExtrasWithTexts(ImmutableArray<StoredText> storedTexts) =>
-        AppendExtras.None with
-        {
-            Texts = storedTexts,
-        };
 
     /// <summary>
     /// True if the caller edits for a centre that coordinates the national network. The owner needs no such right, so
@@ -142,14 +104,4 @@ internal sealed partial class ConsultationGrain(
         Committed is { Response.IsBegun: false } consultation
         && consultation.CheckOwner(by) is not null
         && await GrainFactory.MayEditNationalContent(by, cancellation);
-
-    private Refusal? CheckCanReadResponse(Caller by) => CheckCanRead(by) ?? Committed.Response.CheckCanRead(by);
-
-    private Refusal? CheckCanRead(Caller by)
-    {
-        DeactivateSoonIfUnknown();
-        return !Exists || Committed.IsHiddenFrom(by) ? ConsultationRefusals.NotFound : null;
-    }
-
-    private Refusal? CheckSectionExists(int number) => Committed.Response.CheckSectionExists(number);
 }

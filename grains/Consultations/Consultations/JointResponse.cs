@@ -36,16 +36,10 @@ internal sealed partial record JointResponse
     /// <summary>The latest verdict of each organisation, in the order of their first verdicts.</summary>
     public ImmutableArray<CentreVerdict> Verdicts { get; init; } = [];
 
-    /// <summary>The amendments that are neither accepted nor rejected yet.</summary>
-    public ImmutableArray<OpenAmendment> OpenAmendments { get; init; } = [];
-
-    /// <summary>The number of amendments proposed so far.</summary>
-    public int AmendmentCount { get; init; }
-
     /// <summary>The number of comments so far.</summary>
     public int CommentCount { get; init; }
 
-    public DiscussionFacts Discussion { get; init; } = DiscussionFacts.None;
+    public Amendments Amendments { get; init; } = Amendments.None;
     public ThreadFacts Threads { get; init; } = ThreadFacts.None;
     public ReplyRound ReplyRound { get; init; } = ReplyRound.New;
 
@@ -68,9 +62,6 @@ internal sealed partial record JointResponse
 
     /// <summary>The number of reminders so far.</summary>
     public int ReminderCount { get; init; }
-
-    /// <summary>The amendments that were proposed again.</summary>
-    public ImmutableArray<int> RenewedAmendments { get; init; } = [];
 
     /// <summary>
     /// How many decisions their authors were notified of. Unlike <see cref="PartyChangeCount"/>, it is in no ETag.
@@ -99,10 +90,7 @@ internal sealed partial record JointResponse
     /// <summary>The numbers of the sections that the text consists of, in order; null for all, by number.</summary>
     public ImmutableArray<int>? SectionOrder { get; init; }
 
-    /// <summary>
-    /// The replaced texts that their authors do not know of yet, the first one of each section and organisation.
-    /// </summary>
-    public ImmutableArray<TextReplaced> UnseenReplacedTexts { get; init; } = [];
+    public ReplacedTexts ReplacedTexts { get; init; } = ReplacedTexts.None;
 
     /// <summary>False if it began with a timetable, and has not been converted. See <see cref="Rules"/>.</summary>
     public bool LeadFinishes { get; init; }
@@ -208,61 +196,6 @@ internal sealed partial record JointResponse
         ?? consultation.CheckOpenForWork(by, now)
         ?? (IsBegun ? ConsultationRefusals.ResponseExists : null);
 
-    /// <summary>Creates or replaces a section, based on one of its versions; 0 for a new section.</summary>
-    public Decision<ConsultationEvent> WriteSection(
-        ResponseWorkContext work,
-        int basedOn,
-        Section writtenSection,
-        OrganisationId? replaced = null,
-        IEnumerable<FindingId>? confirmed = null
-    )
-    {
-        var current = Sections.FirstOrDefault(it => it.Number == writtenSection.Number);
-        if (CheckCanWrite(work, current) is { } refusal)
-        {
-            return refusal;
-        }
-
-        var next = AsNextSectionVersion(current, writtenSection);
-        var changesContributors = current is not null && !next.Contributors.SequenceEqual(current.Contributors);
-        if (changesContributors && !work.By.MayEditFor(Lead))
-        {
-            return ConsultationRefusals.ContributorsAreTheLeads;
-        }
-
-        var conflict = current is null
-            ? CheckNewSection(next.Number, basedOn)
-            : CheckBasedOnCurrentVersion(current, basedOn);
-        var invalid = CheckInput(next, Parties) ?? conflict;
-        if (invalid is not null)
-        {
-            return invalid;
-        }
-
-        if (current is not null && IsUnchanged(current, next))
-        {
-            return Decision.AlreadySo;
-        }
-
-        return ValidateCorrectionAndConfirmFindings(
-            work.By,
-            NewVersionEvents(work.By, next, replaced),
-            next,
-            confirmed ?? []
-        );
-    }
-
-    /// <summary>Why the caller cannot write a section, or add one if it is null; null if they can.</summary>
-    public Refusal? CheckCanWrite(ResponseWorkContext work, Section? section) =>
-        (CheckIsPartyEditor(work.By) ?? work.ClosedRefusal) switch
-        {
-            { } refusal => refusal,
-            _ when AcceptsVerdicts && work.By.MayEditFor(Lead) => null,
-            _ when State != ResponseState.Drafting => ConsultationRefusals.NotDrafting,
-            _ when section is null => CheckIsLead(work.By),
-            _ => CheckIsContributor(work.By, section),
-        };
-
     public Decision<ConsultationEvent> BeginSigning(ResponseWorkContext work) =>
         (CheckIsLead(work.By) ?? work.ClosedRefusal, State) switch
         {
@@ -329,22 +262,8 @@ internal sealed partial record JointResponse
                 ReplyRound = HasText ? ReplyRound : ReplyRound.WithDraftBegun(this),
             },
             SectionsArranged arranged => this with { SectionOrder = arranged.Numbers },
-            AmendmentProposed proposed => With(proposed),
-            AmendmentAccepted accepted => WithAuthorsNotified(PartyChangeKind.AmendmentAccepted, accepted.Notice) with
-            {
-                OpenAmendments = [.. OpenAmendments.Where(open => open.Id != accepted.Id)],
-                Discussion = Discussion.With(accepted),
-            },
-            AmendmentRejected rejected => WithAuthorsNotified(PartyChangeKind.AmendmentRejected, rejected.Notice) with
-            {
-                OpenAmendments = [.. OpenAmendments.Where(open => open.Id != rejected.Id)],
-            },
-            AmendmentExplained => this with { Discussion = Discussion.With(change) },
-            AmendmentWithdrawn withdrawn => this with
-            {
-                OpenAmendments = OpenAmendments.RemoveAll(open => open.Id == withdrawn.Id),
-                Discussion = Discussion.With(withdrawn),
-            },
+            AmendmentAccepted accepted => WithAuthorsNotified(PartyChangeKind.AmendmentAccepted, accepted.Notice),
+            AmendmentRejected rejected => WithAuthorsNotified(PartyChangeKind.AmendmentRejected, rejected.Notice),
             Commented commented => With(commented),
             ReplyDateSet or ReadersReminded or RepliedNothingToAdd => this with
             {
@@ -421,13 +340,7 @@ internal sealed partial record JointResponse
             LeadChanged changed => With(changed),
             PartyChangesSeen seen => With(seen),
             SpeakersChosen chosen => this with { ChosenSpeakers = chosen.Speakers },
-            TextReplaced replaced => this with { UnseenReplacedTexts = UnseenReplacedTexts.Add(replaced) },
-            ReplacementSeen seen => this with
-            {
-                UnseenReplacedTexts = UnseenReplacedTexts.RemoveAll(one =>
-                    (one.Section, one.Of) == (seen.Section, seen.Of)
-                ),
-            },
+            TextReplaced or ReplacementSeen => this with { ReplacedTexts = ReplacedTexts.With(change) },
             _ => this,
         };
 
@@ -488,43 +401,6 @@ internal sealed partial record JointResponse
             );
         }
     }
-
-    private Section AsNextSectionVersion(Section? current, Section writtenSection) =>
-        writtenSection with
-        {
-            Contributors = writtenSection.Contributors.IsEmpty
-                ? current?.Contributors ?? Parties
-                : writtenSection.Contributors,
-            Version = (current?.Version ?? 0) + 1,
-            Source = writtenSection.Source ?? current?.Source,
-
-            // Signatures outlast a new version with the same text, so that must look the same.
-            AllowsFootnotes = (current?.Hash == writtenSection.Hash ? current : writtenSection).AllowsFootnotes,
-        };
-
-    /// <summary>The same text is a change if it brings back an erased or deleted section.</summary>
-    private bool IsUnchanged(Section current, Section next)
-    {
-        var isInText = IsCurrentSection(current.Number) && !RedactedHashes.Contains(current.Stored);
-        return isInText && next.Equals(current with { Version = next.Version });
-    }
-
-    private Refusal? CheckNewSection(int number, int basedOn) =>
-        basedOn switch
-        {
-            > 0 => ConsultationRefusals.NoSection,
-            _ when number != Sections.Length + 1 => ConsultationRefusals.NotTheNextSection(Sections.Length + 1),
-            _ when Sections.Length == MaxSections => ConsultationRefusals.TooManySections,
-            _ => null,
-        };
-
-    private static Refusal? CheckBasedOnCurrentVersion(Section current, int basedOn) =>
-        basedOn switch
-        {
-            0 => CommonRefusals.AlreadyExists(current.Version),
-            _ when basedOn != current.Version => CommonRefusals.StaleVersion(current.Version),
-            _ => null,
-        };
 
     private static Refusal? CheckInput(ImmutableArray<Section> sections, ImmutableArray<OrganisationId> centres)
     {

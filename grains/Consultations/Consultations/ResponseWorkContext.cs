@@ -10,7 +10,4 @@ internal sealed record ResponseWorkContext(Caller By, DateTimeOffset Now, Refusa
 {
     /// <summary>The centres that have closed down, among those that would sign, join or lead.</summary>
     public ImmutableArray<OrganisationId> ClosedCentres { get; init; } = [];
-
-    /// <summary>The organisations that wrote the amendment to decide, or in the thread to resolve.</summary>
-    public ImmutableArray<OrganisationId> DiscussionAuthors { get; init; } = [];
 }

@@ -139,7 +139,7 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
                 )
             ).Refusal,
             5 => (
-                await There.AcceptAndMergeAmendment(
+                await There.AcceptAmendment(
                     By(by),
                     new AmendmentAcceptance(1 + _random.Next(10), BasedOn: null, Text: null, Confirmed: []),
                     none

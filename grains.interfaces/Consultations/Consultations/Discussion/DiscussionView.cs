@@ -1,7 +1,7 @@
 namespace NetworkBackend.Consultations;
 
 /// <summary>The amendments and comments that stand around a joint text.</summary>
-/// <param name="Amendments">As <see cref="IConsultationAmendments.ListAmendmentsForReview"/> returns them.</param>
+/// <param name="Amendments">The open ones to the current sections, and the caller's own decided ones.</param>
 /// <param name="Threads">All threads and messages, oldest first, also those of deleted sections.</param>
 /// <param name="Sections">One for each current section.</param>
 /// <param name="CanWriteToAll">True if the caller can send a message to all parties now.</param>

@@ -27,7 +27,7 @@ public interface IConsultationAmendments : IGrainWithStringKey
 
     /// <summary>Gives an open amendment an explanation, or replaces it. For its author's organisation.</summary>
     [Alias("explain-amendment")]
-    Task<Outcome<AmendmentWithDiff>> ExplainAmendment(
+    Task<Outcome<AmendmentView>> ExplainAmendment(
         Command command,
         AmendmentExplanation explanation,
         CancellationToken cancellation
@@ -35,7 +35,7 @@ public interface IConsultationAmendments : IGrainWithStringKey
 
     /// <summary>Withdraws an open amendment. For its author's organisation. Idempotent.</summary>
     [Alias("withdraw-amendment")]
-    Task<Outcome<AmendmentWithDiff>> WithdrawAmendment(
+    Task<Outcome<AmendmentView>> WithdrawAmendment(
         Command command,
         AmendmentWithdrawal withdrawal,
         CancellationToken cancellation
@@ -46,15 +46,20 @@ public interface IConsultationAmendments : IGrainWithStringKey
     /// and closes the old one. For the organisation that proposed it.
     /// </summary>
     [Alias("renew-amendment")]
-    Task<Outcome<AmendmentWithDiff>> RenewAmendment(Command command, int id, int basedOn, CancellationToken cancellation);
+    Task<Outcome<AmendmentWithDiff>> RenewAmendment(
+        Command command,
+        int id,
+        int basedOn,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Accepts an amendment, and merges it into the current text or takes the caller's own wording. If the same
     /// sentence was changed, a merge gives <c>amendment.collides</c> and nothing is overwritten. Refused if the section
     /// has changed since the version on which the caller saw the result.
     /// </summary>
-    [Alias("accept-and-merge-amendment")]
-    Task<Outcome<AmendmentWithDiff>> AcceptAndMergeAmendment(
+    [Alias("accept-amendment")]
+    Task<Outcome<AmendmentView>> AcceptAmendment(
         Command command,
         AmendmentAcceptance acceptance,
         CancellationToken cancellation
@@ -62,14 +67,14 @@ public interface IConsultationAmendments : IGrainWithStringKey
 
     /// <summary>Rejects an amendment, with a reason.</summary>
     [Alias("reject-amendment")]
-    Task<Outcome<AmendmentWithDiff>> RejectAmendment(
+    Task<Outcome<AmendmentView>> RejectAmendment(
         Command command,
         int id,
         string reason,
         CancellationToken cancellation
     );
 
-    /// <summary>Returns an amendment with its changes.</summary>
+    /// <summary>Returns an amendment with its changes, which are costly to compute in a long section.</summary>
     [Alias("amendment")]
     Task<Outcome<AmendmentWithDiff>> GetAmendment(Caller by, int id, CancellationToken cancellation);
 
@@ -82,8 +87,4 @@ public interface IConsultationAmendments : IGrainWithStringKey
         int limit,
         CancellationToken cancellation
     );
-
-    /// <summary>Returns the open amendments to the current sections, and the caller's own decided ones.</summary>
-    [Alias("list-amendments-for-review")]
-    Task<Outcome<ImmutableArray<ReviewedAmendment>>> ListAmendmentsForReview(Caller by, CancellationToken cancellation);
 }

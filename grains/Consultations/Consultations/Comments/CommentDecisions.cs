@@ -12,6 +12,14 @@ internal sealed class CommentDecisions(Consultation jointText, Caller by, DateTi
     private int NextNumber => Response.CommentCount + 1;
 
     /// <param name="text">The request's normalised text.</param>
+    public Decision<ConsultationEvent> Add(NewComment request, StoredText text, CommentAudience audience) =>
+        audience switch
+        {
+            CommentAudience.OneThread thread => AddComment(request, text, thread.Found),
+            CommentAudience.AllParties all => WriteToAll(request, text, all.Replied),
+            _ => throw new ArgumentOutOfRangeException(nameof(audience)),
+        };
+
     /// <param name="found">The thread that it joins or begins, or why its place does not exist.</param>
     public Decision<ConsultationEvent> AddComment(NewComment request, StoredText text, Outcome<CommentThread> found)
     {
@@ -25,7 +33,9 @@ internal sealed class CommentDecisions(Consultation jointText, Caller by, DateTi
         var decision = thread.Subject is { IsMessage: true }
             ? ReplyToMessage(request, text)
             : AddToThread(request, text, thread);
-        return decision.WithFallbackRefusal(CheckAddressee(request) ?? CheckShownRecipients(request, thread));
+        return decision
+            .WithFallbackRefusal(CheckAddressee(request) ?? CheckShownRecipients(request, thread))
+            .Storing(text);
     }
 
     /// <param name="replied">The parties that have replied to the current draft.</param>
@@ -36,7 +46,7 @@ internal sealed class CommentDecisions(Consultation jointText, Caller by, DateTi
     )
     {
         var asked = request.IsPartOfRequest ? FindAskedParties(replied) : [];
-        return (CheckCanWriteToAll() ?? CheckRequest(request)) switch
+        Decision<ConsultationEvent> decision = (CheckCanWriteToAll() ?? CheckRequest(request)) switch
         {
             { } refusal => refusal,
             _ when !Response.IsCurrentSection(request.Section) => ConsultationRefusals.NoSection,
@@ -48,6 +58,7 @@ internal sealed class CommentDecisions(Consultation jointText, Caller by, DateTi
                 To = [.. Response.Parties.Remove(Response.Lead).Except(asked)],
             },
         };
+        return decision.Storing(text);
     }
 
     /// <summary>Completes a request. If a colleague has just made it, the message is news of its own.</summary>

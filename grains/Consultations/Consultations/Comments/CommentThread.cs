@@ -89,7 +89,7 @@ internal sealed record CommentThread(
     private bool IsAddressedTo(OrganisationId party, CommentRow comment)
     {
         // An earlier release ended the lead's task at another party's reply, and it must not come back.
-        var isForLead = party == Response.Lead && comment.Id > Response.Discussion.LastCommentWithSharedMail;
+        var isForLead = party == Response.Lead && comment.Id > Response.Threads.LastCommentWithSharedMail;
         return isForLead || Facts.RecipientsOf(comment.Id).Contains(party);
     }
 

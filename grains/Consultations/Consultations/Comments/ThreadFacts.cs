@@ -46,6 +46,9 @@ internal sealed record ThreadFacts
     /// <summary>The last comment without <see cref="Commented.To"/>; 0 if there is none.</summary>
     public int LastCommentWithoutRecipients { get; init; }
 
+    /// <summary>The last comment without <see cref="Commented.HasOwnMail"/>; 0 if there is none.</summary>
+    public int LastCommentWithSharedMail { get; init; }
+
     public ThreadSubject? SubjectOf(int? thread) => thread is { } id ? Subjects.GetValueOrDefault(id) : null;
 
     public ImmutableArray<OrganisationId> RecipientsOf(int comment) => Recipients.GetValueOrDefault(comment, []);
@@ -59,6 +62,10 @@ internal sealed record ThreadFacts
     public ThreadFacts With(ConsultationEvent change, int lastComment) =>
         change switch
         {
+            Commented { HasOwnMail: false } commented => With(commented) with
+            {
+                LastCommentWithSharedMail = commented.Id,
+            },
             Commented commented => With(commented),
             CommentDismissed dismissed => With(dismissed),
             AmendmentAccepted accepted => WithDecision(accepted.Id, lastComment),

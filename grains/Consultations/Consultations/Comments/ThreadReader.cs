@@ -19,13 +19,30 @@ internal sealed class ThreadReader(
         return threads.SingleOrDefault();
     }
 
-    /// <summary>The thread that a comment would join or begin. Its section must exist.</summary>
+    public async Task<CommentAudience> FindAudience(Caller by, NewComment comment, CancellationToken cancellation)
+    {
+        if (!comment.IsToAll)
+        {
+            return new CommentAudience.OneThread(await FindThreadFor(by, comment, cancellation));
+        }
+
+        var contributions = await Contributions.Read(readModel, id, Response, cancellation);
+        var replied = Response.Parties.RemoveAll(it => contributions.ReplyOf(it) == FeedbackReply.Pending);
+        return new CommentAudience.AllParties(replied);
+    }
+
+    /// <summary>The thread that a comment would join or begin.</summary>
     public async Task<Outcome<CommentThread>> FindThreadFor(
         Caller by,
         NewComment comment,
         CancellationToken cancellation
     )
     {
+        if (jointText.CheckCanReadSection(by, comment.Section) is { } refusal)
+        {
+            return refusal;
+        }
+
         // A reply to a thread that does not exist is refused when its row is written.
         CommentThread thread = new(Response, comment.Section, Subject: null, Comments: []);
         if (comment.Thread is { } number)
@@ -65,6 +82,18 @@ internal sealed class ThreadReader(
     {
         var (paragraph, _) = await _paragraphs.Follow(thread, cancellation);
         return new(paragraph, thread.RecipientsOfNext(by.Organisation));
+    }
+
+    /// <summary>The comment must exist.</summary>
+    public async Task<CommentView> ReadComment(int number, CancellationToken cancellation)
+    {
+        var sections = await readModel.Query(
+            $"SELECT section FROM response_comment WHERE consultation = {id.Value} AND id = {(long)number}",
+            row => (int)row.Long("section"),
+            cancellation
+        );
+        var comments = await ListComments(sections.Single(), after: number - 1, limit: 1, cancellation);
+        return comments.Single();
     }
 
     public async Task<ImmutableArray<CommentView>> ListComments(

@@ -26,14 +26,14 @@ internal sealed class AmendmentReviews(
         }
 
         var history = await SectionHistory.ReadAllVersions(readModel, id, cancellation);
-        FeedbackDecisions decisions = new(consultation, by, clock.GetUtcNow());
+        AmendmentDecisions decisions = new(response, consultation.WorkContextFor(by, clock.GetUtcNow()));
         List<ReviewedAmendment> reviewed = [];
         foreach (var amendments in shown)
         {
-            var numbers = amendments.SelectMany(it => SectionReview.VersionsNeededFor(it.View, response.Discussion));
+            var numbers = amendments.SelectMany(it => SectionReview.VersionsNeededFor(it.View, response.Amendments));
             var versions = numbers.Distinct().Select(it => history[(amendments.Key, it)]).ToList();
             var review = await ReadSection(response, amendments.Key, versions, cancellation);
-            reviewed.AddRange(amendments.Select(it => review.Review(it.View, it.IsErased, response.Discussion)));
+            reviewed.AddRange(amendments.Select(it => review.Review(it.View, it.IsErased, response.Amendments)));
         }
 
         return [.. reviewed.Select(WithParties)];
@@ -58,7 +58,7 @@ internal sealed class AmendmentReviews(
     public static bool IsShown(AmendmentView amendment, JointResponse response, Caller by) =>
         amendment.State == AmendmentState.Open
             ? response.IsCurrentSection(amendment.Section)
-            : amendment.Organisation == by.Organisation && !response.RenewedAmendments.Contains(amendment.Id);
+            : amendment.Organisation == by.Organisation && !response.Amendments.Renewed.Contains(amendment.Id);
 
     /// <summary>A deleted section counts as empty, so that what was accepted into it counts as changed.</summary>
     private async Task<SectionReview> ReadSection(

@@ -1,5 +1,4 @@
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
 
@@ -13,38 +12,23 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         CancellationToken cancellation
     )
     {
-        var refusal = CheckCanReadResponse(command.By) ?? CheckSectionExists(section);
+        var (consultation, _) = await Read(cancellation);
+        var (explanation, _, invalid) = ResponseTexts.NormaliseTextForStorage(amendment.Explanation);
+        var refusal = consultation.CheckCanReadSection(command.By, section)
+            ?? await discussion.CheckAppliesToItsVersion(Id, section, amendment, cancellation)
+            ?? invalid;
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var (storedText, wrong) = await discussion.ValidateAmendment(Id, section, amendment, cancellation);
-        if (wrong is not null)
-        {
-            return wrong;
-        }
-
-        var (_, explanation, invalid) = ResponseTexts.NormaliseTextForStorage(amendment.Explanation);
-        if (invalid is not null)
-        {
-            return invalid;
-        }
-
-        var outcome = await Record(
+        var part = EditPart.Of(section, amendment, explanation);
+        return await Execute(
             command,
-            it =>
-                it.ProposeAmendment(
-                    WorkContextFor(it, command),
-                    section,
-                    amendment,
-                    storedText!.Hash,
-                    explanation.FirstOrDefault()?.Hash
-                ),
-            ExtrasWithTexts([storedText!, .. explanation]),
+            it => AmendmentsFor(it, command).Propose(part),
+            BuildViewOfNewAmendment,
             cancellation
         );
-        return await AmendmentViewOf(outcome, it => it.Response.AmendmentCount, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<ProposedAmendment>>> ProposeEdit(
@@ -53,39 +37,31 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         CancellationToken cancellation
     )
     {
+        var (consultation, _) = await Read(cancellation);
         var (explanation, _, invalid) = ResponseTexts.NormaliseTextForStorage(edit.Explanation);
-        var refusal = CheckCanReadResponse(command.By)
-            ?? CheckSectionExists(edit.Section)
-            ?? ProposedEditFields.All.Check(edit)
-            ?? AmendmentExplanationFields.Text.Check(edit.Explanation ?? "")
+        var refusal = consultation.CheckCanReadSection(command.By, edit.Section)
+            ?? AmendmentDecisions.CheckLengths(edit)
             ?? invalid;
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var split = await discussion.SplitIntoAmendments(Id, edit, cancellation);
+        var split = refusal ?? await discussion.SplitIntoAmendments(Id, edit, cancellation);
         if (!split.Succeeded)
         {
             return split;
         }
 
         var parts = split.Value.Select(it => EditPart.Of(edit.Section, it, explanation)).ToImmutableArray();
-        var outcome = await OptimisticWrite.RetryWhileOutdated(async () =>
+        return await RetryIfWrittenMeanwhile(async () =>
         {
             var earlier = await discussion.ListAmendments(Id, state: null, after: 0, int.MaxValue, cancellation);
-            var proposed = await Record(
+            return await Execute(
                 command,
-                it => it.ProposeEdit(WorkContextFor(it, command), parts, earlier, command.IsFromDesk),
-                ExtrasWithTexts([.. parts.SelectMany(it => it.TextsToStore)]),
+                it => AmendmentsFor(it, command).ProposeEdit(parts, earlier, command.IsFromDesk),
+                _ => split.Value,
                 cancellation
             );
-            return proposed.ToAttemptOutdatedOnConflict(ConsultationRefusals.WrittenMeanwhile);
         });
-        return outcome.Select(_ => split.Value);
     }
 
-    public async Task<Outcome<AmendmentWithDiff>> ExplainAmendment(
+    public async Task<Outcome<AmendmentView>> ExplainAmendment(
         Command command,
         AmendmentExplanation explanation,
         CancellationToken cancellation
@@ -98,24 +74,27 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         }
 
         var amendment = await discussion.FindAmendment(Id, explanation.Amendment, cancellation);
-        var outcome = await Record(
+        return await Execute(
             command,
-            it => FeedbackFor(it, command).ExplainAmendment(amendment, explanation, storedTexts[0]),
-            ExtrasWithTexts(storedTexts),
+            it => AmendmentsFor(it, command).Explain(amendment, explanation, storedTexts[0]),
+            (_, _, _) => discussion.ReadAmendment(Id, explanation.Amendment, cancellation),
             cancellation
         );
-        return await AmendmentViewOf(outcome, _ => explanation.Amendment, cancellation);
     }
 
-    public async Task<Outcome<AmendmentWithDiff>> WithdrawAmendment(
+    public async Task<Outcome<AmendmentView>> WithdrawAmendment(
         Command command,
         AmendmentWithdrawal withdrawal,
         CancellationToken cancellation
     )
     {
         var amendment = await discussion.FindAmendment(Id, withdrawal.Amendment, cancellation);
-        var outcome = await Record(command, it => FeedbackFor(it, command).WithdrawAmendment(amendment), cancellation);
-        return await AmendmentViewOf(outcome, _ => withdrawal.Amendment, cancellation);
+        return await Execute(
+            command,
+            it => AmendmentsFor(it, command).Withdraw(amendment),
+            (_, _, _) => discussion.ReadAmendment(Id, withdrawal.Amendment, cancellation),
+            cancellation
+        );
     }
 
     public async Task<Outcome<AmendmentWithDiff>> RenewAmendment(
@@ -125,94 +104,61 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         CancellationToken cancellation
     )
     {
-        if (CheckCanReadResponse(command.By) is { } refusal)
+        var (consultation, _) = await Read(cancellation);
+        var renewal = consultation.CheckCanReadResponse(command.By)
+            ?? await discussion.PrepareRenewal(Id, consultation.Response, id, basedOn, cancellation);
+        if (!renewal.Succeeded)
         {
-            return refusal;
+            return renewal.Refusal;
         }
 
-        if (await discussion.FindAmendment(Id, id, cancellation) is not { } old)
-        {
-            return ConsultationRefusals.NoAmendment;
-        }
-
-        if (await SectionHistory.ReadVersion(readModel, Id, old.Section, basedOn, cancellation) is not { } version)
-        {
-            return ConsultationRefusals.NoSectionVersion;
-        }
-
-        var renewal = await discussion.RenewedReplacement(Id, Committed.Response, old, version, cancellation);
-        var storedText = StoredTextFactory.ToSalted(renewal?.Text ?? "");
-        OpenAmendment? renewed = renewal is { } range
-            ? new(0, old.Section, basedOn, range.From, range.To, storedText.Hash)
-            : null;
-        var outcome = await Record(
+        return await Execute(
             command,
-            consultation => consultation.Response.RenewAmendment(WorkContextFor(consultation, command), old, renewed),
-            ExtrasWithTexts([storedText]),
+            it => AmendmentsFor(it, command).Renew(renewal.Value),
+            BuildViewOfNewAmendment,
             cancellation
         );
-        return await AmendmentViewOf(outcome, it => it.Response.AmendmentCount, cancellation);
     }
 
-    public async Task<Outcome<AmendmentWithDiff>> AcceptAndMergeAmendment(
+    public async Task<Outcome<AmendmentView>> AcceptAmendment(
         Command command,
         AmendmentAcceptance acceptance,
         CancellationToken cancellation
-    )
-    {
-        if (AmendmentAcceptanceFields.All.Check(acceptance) is { } tooLong)
-        {
-            return tooLong;
-        }
+    ) =>
+        AmendmentAcceptanceFields.All.Check(acceptance)
+        ?? await RetryIfWrittenMeanwhile(() => TryAcceptAmendment(command, acceptance, cancellation));
 
-        var outcome = await OptimisticWrite.RetryWhileOutdated(async () =>
-        {
-            var accepted = await TryAcceptAmendment(command, acceptance, cancellation);
-            return accepted.ToAttemptOutdatedOnConflict(ConsultationRefusals.WrittenMeanwhile);
-        });
-        return await AmendmentViewOf(outcome, _ => acceptance.Amendment, cancellation);
-    }
-
-    public async Task<Outcome<AmendmentWithDiff>> RejectAmendment(
+    public async Task<Outcome<AmendmentView>> RejectAmendment(
         Command command,
         int id,
         string reason,
         CancellationToken cancellation
     )
     {
-        var (_, storedTexts, refusal) = ResponseTexts.NormaliseTextForStorage(reason);
-        if (refusal is not null)
+        var (_, storedTexts, invalid) = ResponseTexts.NormaliseTextForStorage(reason);
+        if (invalid is not null)
         {
-            return refusal;
+            return invalid;
         }
 
         var authors = await discussion.AuthorsOfAmendment(Id, id, cancellation);
-        var outcome = await Record(
+        return await Execute(
             command,
-            it =>
-                it.Response.RejectAmendment(
-                    WorkContextFor(it, command) with
-                    {
-                        DiscussionAuthors = authors,
-                    },
-                    id,
-                    reason,
-                    storedTexts[0].Hash
-                ),
-            ExtrasWithTexts(storedTexts),
+            it => AmendmentsFor(it, command).Reject(id, reason, storedTexts[0], authors),
+            (_, _, _) => discussion.ReadAmendment(Id, id, cancellation),
             cancellation
         );
-        return await AmendmentViewOf(outcome, _ => id, cancellation);
     }
 
     public async Task<Outcome<AmendmentWithDiff>> GetAmendment(Caller by, int id, CancellationToken cancellation)
     {
-        if (CheckCanReadResponse(by) is { } refusal)
+        var (consultation, _) = await Read(cancellation);
+        if (consultation.CheckCanReadResponse(by) is { } refusal)
         {
             return refusal;
         }
 
-        var amendment = await discussion.LoadAmendmentWithDifferences(Id, Committed.Response, id, cancellation);
+        var amendment = await discussion.LoadAmendmentWithDifferences(Id, consultation.Response, id, cancellation);
         return amendment is null ? ConsultationRefusals.NoAmendment : amendment;
     }
 
@@ -222,72 +168,85 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         int after,
         int limit,
         CancellationToken cancellation
-    ) =>
-        CheckCanReadResponse(by) is { } refusal
+    )
+    {
+        var (consultation, _) = await Read(cancellation);
+        return consultation.CheckCanReadResponse(by) is { } refusal
             ? refusal
             : await discussion.ListAmendments(Id, state, after, limit, cancellation);
+    }
 
-    public async Task<Outcome<ImmutableArray<ReviewedAmendment>>> ListAmendmentsForReview(
-        Caller by,
-        CancellationToken cancellation
-    ) =>
-        CheckCanReadResponse(by) is { } refusal
-            ? refusal
-            : await reviews.Read(Id, by, it => AmendmentReviews.IsShown(it, Committed.Response, by), cancellation);
+    private AmendmentDecisions AmendmentsFor(Consultation state, Command command) =>
+        new(state.Response, WorkContextFor(state, command));
 
-    private async Task<Outcome<Versioned<Consultation>>> TryAcceptAmendment(
+    private async Task<Outcome<AmendmentView>> TryAcceptAmendment(
         Command command,
         AmendmentAcceptance acceptance,
         CancellationToken cancellation
     )
     {
-        var id = acceptance.Amendment;
-        var authors = await discussion.AuthorsOfAmendment(Id, id, cancellation);
-        var before = Committed;
-        var mayDecide = before.Response.CheckCanDecideAmendment(WorkContextFor(before, command), id) is null;
-        var open = mayDecide ? before.Response.OpenAmendments.First(it => it.Id == id) : null;
-        var carried = open is null
-            ? null
-            : await discussion.RebaseAmendment(
-                Id,
-                open,
-                before.Response.Sections[open.Section - 1],
-                acceptance,
-                cancellation
-            );
-        if (carried?.CheckCanAccept(open!.Section, acceptance.BasedOn) is { } refusal)
+        var authors = await discussion.AuthorsOfAmendment(Id, acceptance.Amendment, cancellation);
+        var rebased = await PrepareAcceptance(command, acceptance, cancellation);
+        if (!rebased.Succeeded)
         {
-            return refusal;
+            return rebased.Refusal;
         }
 
-        var writtenSection = carried is { MergedSection: { } section, MergedText: { } newText }
-            ? await findings.ScanForSaving(Id, section, newText.Body)
-            : null;
-        return await Record(
+        return await Execute(
             command,
-            consultation =>
-                consultation.Response.AcceptAmendment(
-                    WorkContextFor(consultation, command) with
-                    {
-                        DiscussionAuthors = authors,
-                    },
-                    id,
-                    carried?.MergedSectionVersion ?? 0,
-                    writtenSection,
-                    acceptance.Confirmed,
-                    isReworded: carried is { IsReworded: true }
-                ),
-            carried?.MergedText is { } text ? ExtrasWithTexts([text]) : AppendExtras.None,
+            it => AmendmentsFor(it, command).Accept(acceptance, rebased.Value, authors),
+            (_, _, _) => discussion.ReadAmendment(Id, acceptance.Amendment, cancellation),
             cancellation
         );
     }
 
-    private Task<Outcome<AmendmentWithDiff>> AmendmentViewOf(
-        Outcome<Versioned<Consultation>> outcome,
-        Func<Consultation, int> selectId,
+    /// <summary>Nothing is merged for a command that the decision will refuse, or that is a repeat.</summary>
+    private async Task<Outcome<RebasedAmendment>> PrepareAcceptance(
+        Command command,
+        AmendmentAcceptance acceptance,
         CancellationToken cancellation
-    ) =>
-        outcome.Then(async it =>
-            (await discussion.LoadAmendmentWithDifferences(Id, it.State.Response, selectId(it.State), cancellation))!
+    )
+    {
+        if (AmendmentsFor(Committed, command).FindDecidable(acceptance.Amendment) is not { } open)
+        {
+            return RebasedAmendment.None;
+        }
+
+        var latest = Committed.Response.Sections[open.Section - 1];
+        var rebased = await discussion.RebaseAmendment(Id, open, latest, acceptance, cancellation);
+        if (rebased.CheckCanAccept(open.Section, acceptance.BasedOn) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return rebased is { MergedSection: { } section, MergedText: { } text }
+            ? rebased with
+            {
+                MergedSection = await findings.ScanForSaving(Id, section, text.Body),
+            }
+            : rebased;
+    }
+
+    private async Task<AmendmentWithDiff> BuildViewOfNewAmendment(
+        Versioned<Consultation> current,
+        Caller by,
+        CancellationToken cancellation
+    )
+    {
+        var response = current.State.Response;
+        var found = await discussion.LoadAmendmentWithDifferences(
+            Id,
+            response,
+            response.Amendments.Count,
+            cancellation
         );
+        return found!;
+    }
+
+    private static Task<Outcome<T>> RetryIfWrittenMeanwhile<T>(Func<Task<Outcome<T>>> prepareAndExecute) =>
+        OptimisticWrite.RetryWhileOutdated(async () =>
+        {
+            var outcome = await prepareAndExecute();
+            return outcome.ToAttemptOutdatedOnConflict(ConsultationRefusals.WrittenMeanwhile);
+        });
 }

@@ -8,10 +8,10 @@ internal sealed partial class ConsultationGrain : IConsultationFeedback
         ReplyDate replyDate,
         CancellationToken cancellation
     ) =>
-        RecordAndViewResponse(
+        Execute(
             command,
             it => FeedbackFor(it, command).ChangeReplyDate(replyDate.Day),
-            AppendExtras.None,
+            BuildResponseView,
             cancellation
         );
 
@@ -20,10 +20,10 @@ internal sealed partial class ConsultationGrain : IConsultationFeedback
         NothingToAdd reply,
         CancellationToken cancellation
     ) =>
-        RecordAndViewResponse(
+        Execute(
             command,
             it => FeedbackFor(it, command).ReplyNothingToAdd(reply.Party, reply.ReadVersion),
-            AppendExtras.None,
+            BuildResponseView,
             cancellation
         );
 
@@ -39,32 +39,37 @@ internal sealed partial class ConsultationGrain : IConsultationFeedback
             return invalid;
         }
 
-        var outcome = comment.IsToAll
-            ? await RecordMessage(command, comment, storedTexts[0], cancellation)
-            : await RecordComment(command, comment, storedTexts[0], cancellation);
-        return await outcome.Then(it => ViewComment(it.State, it.State.Response.CommentCount, cancellation));
+        var audience = await ThreadsOf(Committed).FindAudience(command.By, comment, cancellation);
+        return await Execute(
+            command,
+            it => CommentsFor(it, command).Add(comment, storedTexts[0], audience),
+            (it, _, _) => ThreadsOf(it.State).ReadComment(it.State.Response.CommentCount, cancellation),
+            cancellation
+        );
     }
 
     public async Task<Outcome<CommentView>> ResolveThread(Command command, int comment, CancellationToken cancellation)
     {
         var thread = await ThreadsOf(Committed).FindThread(comment, cancellation);
-        var outcome = await Record(
+        return await Execute(
             command,
             it => CommentsFor(it, command).Resolve(comment, thread, lastRecipients: []),
+            (it, _, _) => ThreadsOf(it.State).ReadComment(comment, cancellation),
             cancellation
         );
-        return await outcome.Then(it => ViewComment(it.State, comment, cancellation));
     }
 
-    public async Task<Outcome<CommentView>> DismissComment(
+    public Task<Outcome<CommentView>> DismissComment(
         Command command,
         CommentDismissal dismissal,
         CancellationToken cancellation
-    )
-    {
-        var outcome = await Record(command, it => CommentsFor(it, command).Dismiss(dismissal), cancellation);
-        return await outcome.Then(it => ViewComment(it.State, dismissal.Comment, cancellation));
-    }
+    ) =>
+        Execute(
+            command,
+            it => CommentsFor(it, command).Dismiss(dismissal),
+            (it, _, _) => ThreadsOf(it.State).ReadComment(dismissal.Comment, cancellation),
+            cancellation
+        );
 
     public async Task<Outcome<CommentPreview>> PreviewComment(
         Caller by,
@@ -72,14 +77,19 @@ internal sealed partial class ConsultationGrain : IConsultationFeedback
         CancellationToken cancellation
     )
     {
-        var thread = await FindThreadFor(by, comment, cancellation);
-        return await thread.Then(it => ThreadsOf(Committed).Preview(by, it, cancellation));
+        var (consultation, _) = await Read(cancellation);
+        var threads = ThreadsOf(consultation);
+        var thread = await threads.FindThreadFor(by, comment, cancellation);
+        return await thread.Then(it => threads.Preview(by, it, cancellation));
     }
 
-    public async Task<Outcome<DiscussionView>> GetDiscussion(Caller by, CancellationToken cancellation) =>
-        CheckCanReadResponse(by) is { } refusal
+    public async Task<Outcome<DiscussionView>> GetDiscussion(Caller by, CancellationToken cancellation)
+    {
+        var (consultation, _) = await Read(cancellation);
+        return consultation.CheckCanReadResponse(by) is { } refusal
             ? refusal
-            : await ThreadsOf(Committed).ReadDiscussion(by, Clock.Now(), cancellation);
+            : await ThreadsOf(consultation).ReadDiscussion(by, Clock.Now(), cancellation);
+    }
 
     public async Task<Outcome<ImmutableArray<CommentView>>> ListComments(
         Caller by,
@@ -89,10 +99,10 @@ internal sealed partial class ConsultationGrain : IConsultationFeedback
         CancellationToken cancellation
     )
     {
-        var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(section);
-        return refusal is not null
+        var (consultation, _) = await Read(cancellation);
+        return consultation.CheckCanReadSection(by, section) is { } refusal
             ? refusal
-            : await ThreadsOf(Committed).ListComments(section, after, limit, cancellation);
+            : await ThreadsOf(consultation).ListComments(section, after, limit, cancellation);
     }
 
     private FeedbackDecisions FeedbackFor(Consultation state, Command command) => new(state, command.By, Clock.Now());
@@ -100,54 +110,4 @@ internal sealed partial class ConsultationGrain : IConsultationFeedback
     private CommentDecisions CommentsFor(Consultation state, Command command) => new(state, command.By, Clock.Now());
 
     private ThreadReader ThreadsOf(Consultation state) => new(readModel, texts, reviews, Id, state);
-
-    private async Task<Outcome<Versioned<Consultation>>> RecordComment(
-        Command command,
-        NewComment comment,
-        StoredText text,
-        CancellationToken cancellation
-    )
-    {
-        var thread = await FindThreadFor(command.By, comment, cancellation);
-        return await Record(
-            command,
-            it => CommentsFor(it, command).AddComment(comment, text, thread),
-            ExtrasWithTexts([text]),
-            cancellation
-        );
-    }
-
-    private async Task<Outcome<Versioned<Consultation>>> RecordMessage(
-        Command command,
-        NewComment message,
-        StoredText text,
-        CancellationToken cancellation
-    )
-    {
-        var contributions = await Contributions.Read(readModel, Id, Committed.Response, cancellation);
-        var replied = Committed.Response.Parties.RemoveAll(it => contributions.ReplyOf(it) == FeedbackReply.Pending);
-        return await Record(
-            command,
-            it => CommentsFor(it, command).WriteToAll(message, text, replied),
-            ExtrasWithTexts([text]),
-            cancellation
-        );
-    }
-
-    private async Task<Outcome<CommentThread>> FindThreadFor(
-        Caller by,
-        NewComment comment,
-        CancellationToken cancellation
-    )
-    {
-        var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(comment.Section);
-        return refusal ?? await ThreadsOf(Committed).FindThreadFor(by, comment, cancellation);
-    }
-
-    private async Task<CommentView> ViewComment(Consultation state, int id, CancellationToken cancellation)
-    {
-        var section = await discussion.SectionOfComment(Id, id, cancellation);
-        var comments = await ThreadsOf(state).ListComments(section!.Value, id - 1, limit: 1, cancellation);
-        return comments.Single();
-    }
 }

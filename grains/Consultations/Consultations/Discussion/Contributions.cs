@@ -37,7 +37,7 @@ internal sealed class Contributions
     )
     {
         var threads = await CommentRow.ReadThreads(readModel, id, response, (1, response.CommentCount), cancellation);
-        if (response.AmendmentCount == 0)
+        if (response.Amendments.Count == 0)
         {
             return new(response, threads, []);
         }
@@ -46,7 +46,7 @@ internal sealed class Contributions
             $"""
             SELECT a.id AS id, j.organisation AS organisation, j.version AS version
             FROM response_amendment a JOIN journal j ON j.position = a.seq
-            WHERE a.consultation = {id.Value} AND a.id <= {(long)response.AmendmentCount}
+            WHERE a.consultation = {id.Value} AND a.id <= {(long)response.Amendments.Count}
             """,
             row => new AmendmentRow(
                 (int)row.Long("id"),
@@ -77,7 +77,7 @@ internal sealed class Contributions
     {
         var amendments = _amendments.ToDictionary(it => it.Id);
         var edits =
-            from open in _response.OpenAmendments
+            from open in _response.Amendments.Open
             where _response.IsCurrentSection(open.Section)
             let first = amendments[open.FirstOfEdit ?? open.Id]
             where first.Author != party && _response.IsResponsibleForSection(party, open.Section)
@@ -90,7 +90,7 @@ internal sealed class Contributions
 
     private WaitingContribution ToContribution(CommentRow comment)
     {
-        var hasOwnMail = comment.Id > _response.Discussion.LastCommentWithSharedMail;
+        var hasOwnMail = comment.Id > _response.Threads.LastCommentWithSharedMail;
         return new(comment.Section, comment.Author, hasOwnMail ? comment.Version : null)
         {
             IsIndependent = comment.Id > _response.Threads.LastCommentWithoutRecipients,

@@ -2,13 +2,11 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>One of the amendments into which an edit was split, with its text to store.</summary>
+/// <summary>An amendment to propose, with its salted texts. An edit has one for each changed paragraph.</summary>
 internal sealed record EditPart(int Section, ProposedAmendment Amendment, StoredText Text)
 {
     /// <summary>Each part stores its own, so that erasing one amendment leaves the others whole.</summary>
     public StoredText? Explanation { get; private init; }
-
-    public IEnumerable<StoredText> TextsToStore => Explanation is null ? [Text] : [Text, Explanation];
 
     /// <param name="explanation">Normalised; null for none.</param>
     public static EditPart Of(int section, ProposedAmendment amendment, string? explanation = null) =>
@@ -23,6 +21,6 @@ internal sealed record EditPart(int Section, ProposedAmendment Amendment, Stored
         (other.Section, other.BasedOn, other.From, other.To)
         == (Section, Amendment.BasedOn, Amendment.From, Amendment.To);
 
-    public OpenAmendment ToOpenAmendment(int firstOfEdit) =>
+    public OpenAmendment ToOpenAmendment(int? firstOfEdit) =>
         new(Id: 0, Section, Amendment.BasedOn, Amendment.From, Amendment.To, Text.Hash) { FirstOfEdit = firstOfEdit };
 }

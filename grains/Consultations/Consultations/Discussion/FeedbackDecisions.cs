@@ -1,9 +1,8 @@
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Formats.OsloTime;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>Decides the reply date, a party's reply to a draft, and what an author does with an amendment.</summary>
+/// <summary>Decides the reply date, and a party's reply to a draft.</summary>
 internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateTimeOffset now)
 {
     private const int MaxYearsAhead = 100;
@@ -81,48 +80,6 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
             _ when !Response.AsksForFeedback || party == Response.Lead => ConsultationRefusals.NoFeedbackAsked,
             _ when Response.ReplyRound.PartiesWithNothingToAdd.Contains(party) => Decision.AlreadySo,
             _ => new RepliedNothingToAdd(party) { ReadVersion = readVersion },
-        };
-
-    /// <param name="amendment">Null if there is none with the requested number.</param>
-    /// <param name="storedText">The normalised explanation.</param>
-    public Decision<ConsultationEvent> ExplainAmendment(
-        AmendmentView? amendment,
-        AmendmentExplanation request,
-        StoredText storedText
-    ) =>
-        (CheckAuthorCanChange(amendment) ?? AmendmentExplanationFields.All.Check(request)) switch
-        {
-            { } refusal => refusal,
-            _ when storedText.Body.Trim() == (amendment!.Explanation ?? "") => Decision.AlreadySo,
-            _ => new AmendmentExplained(request.Amendment, storedText.Hash),
-        };
-
-    /// <param name="amendment">Null if there is none with the requested number.</param>
-    public Decision<ConsultationEvent> WithdrawAmendment(AmendmentView? amendment)
-    {
-        if (CheckIsAuthor(amendment) is null && Response.Discussion.Withdrawn.Contains(amendment!.Id))
-        {
-            return Decision.AlreadySo;
-        }
-
-        return CheckAuthorCanChange(amendment) is { } refusal ? refusal : new AmendmentWithdrawn(amendment!.Id);
-    }
-
-    public Refusal? CheckAuthorCanChange(AmendmentView? amendment) =>
-        CheckIsAuthor(amendment) switch
-        {
-            { } refusal => refusal,
-            _ when Response.OpenAmendments.All(it => it.Id != amendment!.Id) => ConsultationRefusals.AmendmentDecided,
-            _ => Response.CheckCanDiscuss(jointText.WorkContextFor(by, now)),
-        };
-
-    private Refusal? CheckIsAuthor(AmendmentView? amendment) =>
-        Response.CheckIsPartyEditor(by) switch
-        {
-            { } refusal => refusal,
-            _ when amendment is null => ConsultationRefusals.NoAmendment,
-            _ when !by.IsOperator && by.Organisation != amendment.Organisation => ConsultationRefusals.NotTheAuthor,
-            _ => null,
         };
 
     private Refusal? CheckIsComingDay(DateOnly? day)

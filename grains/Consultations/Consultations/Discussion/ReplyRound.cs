@@ -86,7 +86,7 @@ internal sealed record ReplyRound
         this with
         {
             EarlierComments = response.CommentCount,
-            EarlierAmendments = response.AmendmentCount,
+            EarlierAmendments = response.Amendments.Count,
         };
 
     public ReplyRound With(ConsultationEvent change) =>

@@ -1,7 +1,6 @@
 using NetworkBackend.Formats.Diff;
 using NetworkBackend.Formats.Diff.Merging;
 using NetworkBackend.Formats.Prose;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
 
@@ -21,6 +20,10 @@ internal sealed record RebasedAmendment(
     Refusal? Refusal
 )
 {
+    /// <summary>Nothing was merged. No section has its version, so it cannot be accepted.</summary>
+    public static RebasedAmendment None { get; } =
+        new(MergedSectionVersion: 0, MergedSection: null, MergedText: null, Collision: null, Refusal: null);
+
     /// <summary>True if the text has the decider's words instead of the amendment's.</summary>
     public bool IsReworded { get; init; }
 
@@ -45,27 +48,22 @@ internal sealed class ResponseDiscussion(
     IJournal<Consultation, ConsultationEvent> journal
 ) : IScoped
 {
-    /// <summary>
-    /// Validates an amendment against the version that it is based on, and returns its text to store.
-    /// </summary>
-    public async Task<(StoredText? Stored, Refusal? Refusal)> ValidateAmendment(
+    /// <summary>Why an amendment does not fit the version that it is based on; null if it does.</summary>
+    public async Task<Refusal?> CheckAppliesToItsVersion(
         ConsultationId id,
         int section,
         ProposedAmendment amendment,
         CancellationToken cancellation
     )
     {
-        if (
-            await SectionHistory.ReadVersion(readModel, id, section, amendment.BasedOn, cancellation) is not { } basedOn
-        )
+        var basedOn = await SectionHistory.ReadVersion(readModel, id, section, amendment.BasedOn, cancellation);
+        if (basedOn is null)
         {
-            return (null, ConsultationRefusals.NoSectionVersion);
+            return ConsultationRefusals.NoSectionVersion;
         }
 
         var body = await texts.ReadText(basedOn.Stored, cancellation);
-        return new Replacement(amendment.From, amendment.To, amendment.Text).CheckAppliesTo(body) is { } refusal
-            ? (null, refusal)
-            : (StoredTextFactory.ToSalted(amendment.Text), null);
+        return new Replacement(amendment.From, amendment.To, amendment.Text).CheckAppliesTo(body);
     }
 
     /// <summary>
@@ -111,13 +109,7 @@ internal sealed class ResponseDiscussion(
         CancellationToken cancellation
     )
     {
-        RebasedAmendment unchanged = new(
-            latest.Version,
-            MergedSection: null,
-            MergedText: null,
-            Collision: null,
-            Refusal: null
-        );
+        var unchanged = RebasedAmendment.None with { MergedSectionVersion = latest.Version };
         if (request is { Text: not null, BasedOn: null })
         {
             return unchanged with { Refusal = ConsultationRefusals.WordingWithoutVersion };
@@ -155,21 +147,38 @@ internal sealed class ResponseDiscussion(
         };
     }
 
-    /// <summary>
-    /// An amendment's changes as a replacement in a version that it collides with; null if there is none to propose.
-    /// </summary>
-    public async Task<Replacement?> RenewedReplacement(
+    /// <summary>Turns an amendment's changes into one replacement in a version that it collides with.</summary>
+    public async Task<Outcome<AmendmentRenewal>> PrepareRenewal(
         ConsultationId id,
         JointResponse response,
-        AmendmentView amendment,
-        Section version,
+        int amendment,
+        int basedOn,
         CancellationToken cancellation
     )
     {
+        if (await FindAmendment(id, amendment, cancellation) is not { } old)
+        {
+            return ConsultationRefusals.NoAmendment;
+        }
+
+        if (await SectionHistory.ReadVersion(readModel, id, old.Section, basedOn, cancellation) is not { } version)
+        {
+            return ConsultationRefusals.NoSectionVersion;
+        }
+
         var text = await texts.ReadText(version.Stored, cancellation);
-        var merged = await MergeIfPending(id, response, amendment, text, cancellation);
-        return merged?.Conflict is null ? null : Difference.SpanningReplacement(text, merged.Text);
+        var merged = await MergeIfPending(id, response, old, text, cancellation);
+        var replacement = merged?.Conflict is null ? null : Difference.SpanningReplacement(text, merged.Text);
+        var renewed = replacement is { } range
+            ? EditPart.Of(old.Section, new(basedOn, range.From, range.To, range.Text))
+            : null;
+        return new AmendmentRenewal(old, renewed);
     }
+
+    /// <summary>The amendment must exist.</summary>
+    public async Task<AmendmentView> ReadAmendment(ConsultationId id, int amendment, CancellationToken cancellation) =>
+        await FindAmendment(id, amendment, cancellation)
+        ?? throw new InvalidDataException($"Amendment {amendment} of {id} is missing.");
 
     public async Task<AmendmentView?> FindAmendment(ConsultationId id, int amendment, CancellationToken cancellation) =>
         (await ListAmendments(id, null, amendment - 1, 1, cancellation)).FirstOrDefault(it => it.Id == amendment);
@@ -265,7 +274,7 @@ internal sealed class ResponseDiscussion(
             cancellation
         );
         var hashes = rows.Select(it => it.Amendment.Stored).Union(rows.Select(it => it.Reason).OfType<string>());
-        var facts = journal.LastCommit.State.Response.Discussion;
+        var facts = journal.LastCommit.State.Response.Amendments;
         var explanations = rows.Select(it => facts.Explanations.GetValueOrDefault(it.Amendment.Id)).OfType<string>();
         var read = await texts.ReadTexts([.. hashes.Union(explanations)], cancellation);
         var erased = journal.LastCommit.State.Response.RedactedHashes;
@@ -294,17 +303,6 @@ internal sealed class ResponseDiscussion(
         }
 
         return amendments.ToImmutable();
-    }
-
-    /// <summary>The number of a comment's section; null if there is no such comment.</summary>
-    public async Task<int?> SectionOfComment(ConsultationId id, int comment, CancellationToken cancellation)
-    {
-        var sections = await readModel.Query(
-            $"SELECT section FROM response_comment WHERE consultation = {id.Value} AND id = {(long)comment}",
-            row => (int?)row.Long("section"),
-            cancellation
-        );
-        return sections.SingleOrDefault();
     }
 
     /// <summary>The organisation that proposed an amendment; none if the operator did.</summary>
@@ -347,7 +345,7 @@ internal sealed class ResponseDiscussion(
         if (
             amendment.State == AmendmentState.Accepted
             || amendment.IsWithdrawn
-            || response.RenewedAmendments.Contains(amendment.Id)
+            || response.Amendments.Renewed.Contains(amendment.Id)
         )
         {
             return null;

@@ -20,17 +20,17 @@ internal sealed class SectionReview
 
     private string CurrentText => _merger.Current.Text;
 
-    public static int[] VersionsNeededFor(AmendmentView amendment, DiscussionFacts facts) =>
-        facts.RewordedIn.TryGetValue(amendment.Id, out var reworded)
+    public static int[] VersionsNeededFor(AmendmentView amendment, Amendments amendments) =>
+        amendments.RewordedIn.TryGetValue(amendment.Id, out var reworded)
             ? [amendment.Amendment.BasedOn, reworded - 1, reworded]
             : [amendment.Amendment.BasedOn];
 
-    public ReviewedAmendment Review(AmendmentView amendment, bool isErased, DiscussionFacts facts)
+    public ReviewedAmendment Review(AmendmentView amendment, bool isErased, Amendments amendments)
     {
         var (basedOn, from, to, text) = amendment.Amendment;
         var excerpt = isErased ? null : FindExcerpt(basedOn, new Replacement(from, to, text));
         ReviewedAmendment reviewed = new(amendment, ToChange(excerpt));
-        if (facts.RewordedIn.TryGetValue(amendment.Id, out var version))
+        if (amendments.RewordedIn.TryGetValue(amendment.Id, out var version))
         {
             var rewording = isErased ? null : FindChangeOfVersion(version);
             return WithStateSinceAcceptance(reviewed with { Result = ToChange(rewording) }, rewording);

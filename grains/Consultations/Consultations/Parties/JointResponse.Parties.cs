@@ -238,7 +238,7 @@ internal sealed partial record JointResponse
             Verdicts = Verdicts.RemoveAll(it => it.Centre == party),
             ChosenSpeakers = ChosenSpeakers.Remove(party),
             PartiesThatMissedDeadline = PartiesThatMissedDeadline.Remove(party),
-            UnseenReplacedTexts = UnseenReplacedTexts.RemoveAll(it => it.Of == party),
+            ReplacedTexts = ReplacedTexts.Without(party),
             UnseenChanges = UnseenChanges.RemoveAll(it => it.Recipient == party),
         };
 

@@ -32,5 +32,5 @@ internal sealed record ResponseAuthors(ImmutableArray<OrganisationId> Organisati
         CountContributions(response) == CountContributions(ResponseWhenRead);
 
     private static int CountContributions(JointResponse response) =>
-        response.CommentCount + response.AmendmentCount + response.Sections.Sum(it => it.Version);
+        response.CommentCount + response.Amendments.Count + response.Sections.Sum(it => it.Version);
 }

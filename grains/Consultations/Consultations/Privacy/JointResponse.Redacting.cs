@@ -36,7 +36,7 @@ internal sealed partial record JointResponse
     /// <summary>An open amendment that goes with its section gets an event of its own, which rejects it.</summary>
     private IEnumerable<ConsultationEvent> ErasureEvents(ResponseRedaction redaction, ImmutableArray<string> texts)
     {
-        var amendments = OpenAmendments.Where(it =>
+        var amendments = Amendments.Open.Where(it =>
             redaction.Part == ResponsePart.Section && texts.Contains(it.Stored)
         );
         foreach (var amendment in amendments)
@@ -70,9 +70,6 @@ internal sealed partial record JointResponse
         {
             RedactedHashes = RedactedHashes.Union(erasure.Hashes),
             Sections = [.. Sections.Select(it => IsErased(it) ? it with { Title = "" } : it)],
-            OpenAmendments = OpenAmendments.RemoveAll(it =>
-                (erasure.Part, erasure.Number) == (ResponsePart.Amendment, it.Id)
-            ),
             Verdicts = Verdicts.RemoveAll(LosesLapsedReservation),
         };
 

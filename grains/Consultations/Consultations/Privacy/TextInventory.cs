@@ -103,7 +103,7 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
             return IsLastVersion(redaction.Number, redaction.Version);
         }
 
-        var isOpen = response.OpenAmendments.Any(it => it.Id == amendment.Id);
+        var isOpen = response.Amendments.Open.Any(it => it.Id == amendment.Id);
         return !isOpen && !IsLastVersion(amendment.Section, amendment.BasedOn);
     }
 

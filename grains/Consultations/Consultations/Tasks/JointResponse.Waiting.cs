@@ -22,8 +22,7 @@ internal sealed partial record JointResponse
 
         if (
             State == ResponseState.Drafting
-            && UnseenReplacedTexts.FirstOrDefault(it => it.Of == organisation && IsCurrentSection(it.Section))
-                is { } replaced
+            && ReplacedTexts.UnseenBy(organisation).FirstOrDefault(it => IsCurrentSection(it.Section)) is { } replaced
         )
         {
             yield return new(TaskTypes.Replaced, deadline) { Section = replaced.Section, By = replaced.By };

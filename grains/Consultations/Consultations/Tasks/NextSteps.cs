@@ -18,7 +18,7 @@ internal sealed class NextSteps(IReadModel readModel, ConsultationId id, string 
             steps = await AddCauses(steps, cancellation);
         }
 
-        var replaced = Response.UnseenReplacedTexts.Where(it => it.Of == party);
+        var replaced = Response.ReplacedTexts.UnseenBy(party);
         return new(steps)
         {
             PartyChanges = Response.ChangesUnseenBy(party),

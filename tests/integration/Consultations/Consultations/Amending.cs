@@ -35,26 +35,26 @@ public class Amending
             .Succeeds();
         var preview = (await consultation.GetAmendment(Editor(centres[0]), beside, none)).Value!.IfAccepted;
         Assert.StartsWith("Vi avviser", preview[0].Text, StringComparison.Ordinal);
-        var outdated = await consultation.AcceptAndMergeAmendment(
+        var outdated = await consultation.AcceptAmendment(
             Does(centres[0]),
             new AmendmentAcceptance(beside, 1, Text: null, Confirmed: []),
             none
         );
         Assert.Equal("verdict.text_changed", outdated.Refusal?.Code);
         var accepted = (
-            await consultation.AcceptAndMergeAmendment(
+            await consultation.AcceptAmendment(
                 Does(centres[0]),
                 new AmendmentAcceptance(beside, BasedOn: null, Text: null, Confirmed: []),
                 none
             )
         ).Value!;
 
-        Assert.Equal(AmendmentState.Accepted, accepted.Amendment.State);
+        Assert.Equal(AmendmentState.Accepted, accepted.State);
         Assert.Equal("Vi avviser forslaget. Vi ber om god tid. Vi takker.\n", await Now(consultation));
         AmendmentAcceptance withoutVersion = new(inTheWay, BasedOn: null, "Egne ord.", Confirmed: []);
-        var reworded = await consultation.AcceptAndMergeAmendment(Does(centres[0]), withoutVersion, none);
+        var reworded = await consultation.AcceptAmendment(Does(centres[0]), withoutVersion, none);
         Assert.Equal("amendment.no_version", reworded.Refusal?.Code);
-        var refused = await consultation.AcceptAndMergeAmendment(
+        var refused = await consultation.AcceptAmendment(
             Does(centres[0]),
             new AmendmentAcceptance(inTheWay, BasedOn: null, Text: null, Confirmed: []),
             none
@@ -65,7 +65,7 @@ public class Amending
         Assert.Equal(
             "amendment.decided",
             (
-                await consultation.AcceptAndMergeAmendment(
+                await consultation.AcceptAmendment(
                     Does(centres[0]),
                     new AmendmentAcceptance(beside, BasedOn: null, Text: null, Confirmed: []),
                     none
@@ -79,24 +79,20 @@ public class Amending
         Assert.Equal(
             AmendmentState.Accepted,
             (
-                await consultation.AcceptAndMergeAmendment(
+                await consultation.AcceptAmendment(
                     Does(centres[0]),
                     new AmendmentAcceptance(twice, BasedOn: null, Text: null, Confirmed: []),
                     none
                 )
             )
                 .Value!
-                .Amendment
                 .State
         );
         Assert.Equal(3, (await consultation.GetSection(Editor(centres[0]), 1, none)).Value!.Section.Version);
         var rejected = (
             await consultation.RejectAmendment(Does(centres[0]), inTheWay, "Det står bedre nå", none)
         ).Value!;
-        Assert.Equal(
-            (AmendmentState.Rejected, "Det står bedre nå\n"),
-            (rejected.Amendment.State, rejected.Amendment.Reason)
-        );
+        Assert.Equal((AmendmentState.Rejected, "Det står bedre nå\n"), (rejected.State, rejected.Reason));
         Assert.Equal(
             [1, 3],
             (await consultation.ListAmendments(Editor(centres[2]), AmendmentState.Accepted, 0, 10, none)).Value!.Select(
@@ -119,7 +115,7 @@ public class Amending
         Assert.Equal(
             "amendment.collides",
             (
-                await consultation.AcceptAndMergeAmendment(
+                await consultation.AcceptAmendment(
                     Does(centres[1]),
                     new AmendmentAcceptance(inTheWay, BasedOn: null, Text: null, Confirmed: []),
                     none
@@ -131,7 +127,7 @@ public class Amending
         Assert.Equal(
             "section.not_contributor",
             (
-                await consultation.AcceptAndMergeAmendment(
+                await consultation.AcceptAmendment(
                     Does(centres[2]),
                     new AmendmentAcceptance(inTheWay, BasedOn: null, Text: null, Confirmed: []),
                     none
@@ -144,7 +140,7 @@ public class Amending
         Assert.Equal(
             "role.editor_required",
             (
-                await consultation.AcceptAndMergeAmendment(
+                await consultation.AcceptAmendment(
                     byReader,
                     new AmendmentAcceptance(inTheWay, BasedOn: null, Text: null, Confirmed: []),
                     none
@@ -157,7 +153,7 @@ public class Amending
         Assert.Equal(
             "response.not_discussed",
             (
-                await consultation.AcceptAndMergeAmendment(
+                await consultation.AcceptAmendment(
                     Does(centres[1]),
                     new AmendmentAcceptance(inTheWay, BasedOn: null, Text: null, Confirmed: []),
                     none
@@ -182,7 +178,7 @@ public class Amending
             foreach (var one in new[] { first, second })
             {
                 await consultation
-                    .AcceptAndMergeAmendment(
+                    .AcceptAmendment(
                         Does(centres[0]),
                         new AmendmentAcceptance(one, BasedOn: null, Text: null, Confirmed: []),
                         none
@@ -208,7 +204,7 @@ public class Amending
             Enumerable
                 .Range(0, 6)
                 .Select(_ =>
-                    consultation.AcceptAndMergeAmendment(
+                    consultation.AcceptAmendment(
                         Does(centres[0]),
                         new AmendmentAcceptance(amendment, BasedOn: null, Text: null, Confirmed: []),
                         none

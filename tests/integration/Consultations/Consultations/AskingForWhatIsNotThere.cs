@@ -62,7 +62,7 @@ public class AskingForWhatIsNotThere
         Assert.Equal(
             "amendment.not_found",
             Code(
-                await consultation.AcceptAndMergeAmendment(
+                await consultation.AcceptAmendment(
                     CommandBy(Kbt),
                     new AmendmentAcceptance(1, BasedOn: null, Text: null, Confirmed: []),
                     none

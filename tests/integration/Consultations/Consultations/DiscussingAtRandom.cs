@@ -158,7 +158,7 @@ public sealed class DiscussingAtRandom(RunningGateway gateway)
             AmendmentAcceptance acceptance = new(suggestion.Id, BasedOn: null, Text: null, Confirmed: []);
             var decision =
                 _random.Next(2) == 0
-                    ? _grain.AcceptAndMergeAmendment(CommandBy(Lead), acceptance, default)
+                    ? _grain.AcceptAmendment(CommandBy(Lead), acceptance, default)
                     : _grain.RejectAmendment(CommandBy(Lead), suggestion.Id, "Nei.", default);
             await decision.Succeeds();
             _openSuggestions.Remove(suggestion);

@@ -127,7 +127,7 @@ public class ManyCentresAtOnce
                 (_, 5 or 6) => (
                     "accept",
                     (
-                        await consultation.AcceptAndMergeAmendment(
+                        await consultation.AcceptAmendment(
                             Does(by),
                             new AmendmentAcceptance(await Open(consultation), BasedOn: null, Text: null, Confirmed: []),
                             none
@@ -169,7 +169,8 @@ public class ManyCentresAtOnce
 
     /// <summary>The amendment that was proposed last, which somebody else may decide meanwhile.</summary>
     private static async Task<int> Open(IConsultationGrain consultation) =>
-        (await consultation.ListAmendments(Leader(centres[0]), AmendmentState.Open, 0, 1000, none)).Value is [.., var last]
+        (await consultation.ListAmendments(Leader(centres[0]), AmendmentState.Open, 0, 1000, none)).Value
+            is [.., var last]
             ? last.Id
             : 1;
 
@@ -212,7 +213,9 @@ public class ManyCentresAtOnce
         foreach (var section in (await grains.Consultation(id).GetResponse(Leader(centres[1]), none)).Value!.Sections)
         {
             Assert.Contains(
-                (await grains.Consultation(id).GetSection(Leader(centres[1]), section.Number, none)).Value!.Text.TrimEnd(),
+                (
+                    await grains.Consultation(id).GetSection(Leader(centres[1]), section.Number, none)
+                ).Value!.Text.TrimEnd(),
                 file,
                 StringComparison.Ordinal
             );

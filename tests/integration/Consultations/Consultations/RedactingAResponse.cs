@@ -66,7 +66,7 @@ public class RedactingAResponse
         Assert.Equal(
             "amendment.collides",
             (
-                await consultation.AcceptAndMergeAmendment(
+                await consultation.AcceptAmendment(
                     Does(kbt),
                     new AmendmentAcceptance(open, BasedOn: null, Text: null, Confirmed: []),
                     none
@@ -80,7 +80,7 @@ public class RedactingAResponse
         Assert.Equal(
             "amendment.decided",
             (
-                await consultation.AcceptAndMergeAmendment(
+                await consultation.AcceptAmendment(
                     Does(kbt),
                     new AmendmentAcceptance(open, BasedOn: null, Text: null, Confirmed: []),
                     none
@@ -148,7 +148,11 @@ public class RedactingAResponse
                 (await Redact(consultation, ResponsePart.Section, 1, 1)).Refusal?.Code
             );
             var verdicts = Done(
-                await consultation.RedactResponse(Does(kbt), new(ResponsePart.Verdict, null, null, varres, "Navn"), none)
+                await consultation.RedactResponse(
+                    Does(kbt),
+                    new(ResponsePart.Verdict, null, null, varres, "Navn"),
+                    none
+                )
             ).Verdicts;
             Assert.Equal("Vi er uenige.\n", verdicts[1].Text);
             var submission = Done(

@@ -65,7 +65,11 @@ internal sealed partial class MarkedStory
         WrittenRecommendation advice = new(Number: null, "Spør oss.", Service: null, "Klinikken");
         RecommendationAnswer answer = new(ServiceAnswer.WillDo, "Ja.", NextMonth);
         await AssertSucceeded(
-            recommendations.ReplaceRecommendations(By(), [markers.Fill(WrittenRecommendationFields.All, advice)], default)
+            recommendations.ReplaceRecommendations(
+                By(),
+                [markers.Fill(WrittenRecommendationFields.All, advice)],
+                default
+            )
         );
         await AssertSucceeded(
             recommendations.RecordAnswer(
@@ -106,10 +110,16 @@ internal sealed partial class MarkedStory
             );
             await AssertSucceeded(update.RedactComments(By(), Kbt, default));
             await AssertSucceeded(
-                recommendations.ReplaceRecommendations(By(), [advice with { Number = 1, ErasesEarlier = true }], default)
+                recommendations.ReplaceRecommendations(
+                    By(),
+                    [advice with { Number = 1, ErasesEarlier = true }],
+                    default
+                )
             );
             await AssertSucceeded(recommendations.RecordAnswer(By(), 1, answer, erasesEarlier: true, default));
-            await AssertSucceeded(recommendations.RecordFollowUp(By(), 1, "Gjort.", again: null, erasesEarlier: true, default));
+            await AssertSucceeded(
+                recommendations.RecordFollowUp(By(), 1, "Gjort.", again: null, erasesEarlier: true, default)
+            );
         };
     }
 
@@ -206,7 +216,7 @@ internal sealed partial class MarkedStory
             AmendmentAcceptanceFields.All,
             new AmendmentAcceptance(3, BasedOn: 1, Text: "", Confirmed: [])
         );
-        await AssertSucceeded(consultation.AcceptAndMergeAmendment(By(), wording, default));
+        await AssertSucceeded(consultation.AcceptAmendment(By(), wording, default));
         await AssertSucceeded(consultation.RequestSignatures(By(), new SigningRequest(Confirmed: []), default));
         await AssertSucceeded(
             consultation.ReturnToDrafting(By(), markers.For(CommandTextFields.ResponseReason), default)
@@ -268,6 +278,8 @@ internal sealed partial class MarkedStory
         };
 
         Task Redact(ResponsePart part, int? number = null, int? version = null, OrganisationId? centre = null) =>
-            AssertSucceeded(Grains.Consultation(id).RedactResponse(By(), new(part, number, version, centre, Why), default));
+            AssertSucceeded(
+                Grains.Consultation(id).RedactResponse(By(), new(part, number, version, centre, Why), default)
+            );
     }
 }

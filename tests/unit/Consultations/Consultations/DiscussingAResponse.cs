@@ -123,7 +123,7 @@ public class DiscussingAResponse
     public void an_amendment_can_be_accepted_or_rejected_only_once(string first)
     {
         var decided = discussed.After(Step(discussed, first, Editor(Varres), Noon));
-        Assert.Empty(decided.Response.OpenAmendments);
+        Assert.Empty(decided.Response.Amendments.Open);
         foreach (var again in new[] { "accept", "reject" })
         {
             Assert.Equal("amendment.decided", OutcomeCode(Step(decided, again, Editor(Varres), Noon)));
@@ -133,7 +133,7 @@ public class DiscussingAResponse
                     Step(
                         discussed with
                         {
-                            Response = discussed.Response with { AmendmentCount = 0, OpenAmendments = [] },
+                            Response = discussed.Response with { Amendments = Amendments.None },
                         },
                         again,
                         Editor(Varres),
@@ -148,7 +148,7 @@ public class DiscussingAResponse
     public void rejecting_an_amendment_without_a_reason_is_refused() =>
         Assert.Equal(
             "response.no_reason",
-            OutcomeCode(discussed.Response.RejectAmendment(WorkContext(Editor(Varres)), 1, " ", "hash"))
+            OutcomeCode(discussed.Response.RejectAmendment(WorkContext(Editor(Varres)), 1, " "))
         );
 
     [Fact]
@@ -207,7 +207,7 @@ public class DiscussingAResponse
                 2,
                 Section(1, "Ni støtter forslaget.")
             ),
-            _ => consultation.Response.RejectAmendment(WorkContext(by, notOpen: notOpen), 1, "Nei", "hash"),
+            _ => consultation.Response.RejectAmendment(WorkContext(by, notOpen: notOpen), 1, "Nei"),
         };
     }
 }

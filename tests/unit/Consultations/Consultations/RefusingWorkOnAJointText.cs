@@ -145,7 +145,10 @@ public class RefusingWorkOnAJointText
     [Fact]
     public void a_discussion_is_checked_for_its_state_before_its_subject()
     {
-        var amended = Signing.Response with { OpenAmendments = [new(2, 1, 1, 0, 1, "hash")], AmendmentCount = 2 };
+        var amended = Signing.Response with
+        {
+            Amendments = new() { Open = [new(2, 1, 1, 0, 1, "hash")], Count = 2 },
+        };
 
         Assert.Equal(IsClosed, amended.CheckCanDecideAmendment(WorkContext(lead, notOpen: IsClosed), 3));
         Assert.Equal(NoAmendment, amended.CheckCanDecideAmendment(WorkContext(lead), 0));

@@ -26,7 +26,7 @@ public class ReplacingAText
         Assert.Empty(
             Begun
                 .After(it => it.WriteSection(WorkContext(Editor(Varres)), 1, Section(1, "Vi sier ja."), Varres))
-                .Response.UnseenReplacedTexts
+                .Response.ReplacedTexts.Unseen
         );
 
     [Fact]

@@ -135,11 +135,7 @@ public class SettlingRandomSuggestions
                 Organisation: null,
                 Reason: null
             );
-            return new SectionReview(current, new() { [1] = basedOn }).Review(
-                view,
-                isErased: false,
-                DiscussionFacts.None
-            );
+            return new SectionReview(current, new() { [1] = basedOn }).Review(view, isErased: false, Amendments.None);
         }
 
         private void MoveParagraph()

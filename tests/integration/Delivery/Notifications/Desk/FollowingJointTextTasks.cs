@@ -63,11 +63,7 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await _follower.Follow(_lead, TaskTypes.Discussion, "Hilsen");
         await _follower.Follow(_lead, TaskTypes.Discussion, _party, role: "reader");
         await _grain
-            .AcceptAndMergeAmendment(
-                By(_lead),
-                new AmendmentAcceptance(1, BasedOn: null, Text: null, Confirmed: []),
-                default
-            )
+            .AcceptAmendment(By(_lead), new AmendmentAcceptance(1, BasedOn: null, Text: null, Confirmed: []), default)
             .Succeeds();
         await _follower.Follow(_party, TaskTypes.Decided, "godtatt");
         await _grain

@@ -67,7 +67,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
             return asked;
         }
 
-        var accepted = await grain.AcceptAndMergeAmendment(request.CreateCommand(), acceptance.Value, cancellation);
+        var accepted = await grain.AcceptAmendment(request.CreateCommand(), acceptance.Value, cancellation);
         var followUp = accepted.Refusal?.Code switch
         {
             "response.findings_open" => await AskAboutPersonalData(request, grain, acceptance.Value, cancellation),
@@ -77,7 +77,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
             ),
             _ => null,
         };
-        var message = accepted.Value is { Amendment.IsReworded: true }
+        var message = accepted.Value is { IsReworded: true }
             ? SuggestionMessages.Reworded
             : ResponseMessages.SuggestionAccepted;
         return followUp ?? await ContinueInLetter(request, id, accepted.Refusal, message, cancellation);

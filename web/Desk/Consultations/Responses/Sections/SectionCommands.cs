@@ -1,7 +1,6 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Responses.Sections;
@@ -131,9 +130,9 @@ internal sealed class SectionCommands(IGrainFactory grains, FindingQuestions que
         CancellationToken cancellation
     )
     {
-        var reviewed = await grains.Consultation(id).ListAmendmentsForReview(request.By, cancellation);
+        var discussion = await grains.Consultation(id).GetDiscussion(request.By, cancellation);
+        var reviewed = discussion.Value?.Amendments ?? [];
         var stored = reviewed
-            .OrEmpty()
             .Select(it => it.Amendment)
             .Where(it => it.State == AmendmentState.Open && it.Organisation == request.Organisation)
             .Where(it => it.Amendment.BasedOn == proposed.BasedOn && it.Amendment.From == proposed.From)
