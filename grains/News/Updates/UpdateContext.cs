@@ -26,6 +26,9 @@ internal sealed record UpdateContext(
     /// <summary>The pictures whose alternative texts change with the command.</summary>
     public AltTextChange AltTextChanges { get; init; } = new();
 
+    /// <summary>The texts that a new draft names by hash. Some are salted, so a decision cannot make them.</summary>
+    public ImmutableArray<StoredText> DraftTexts { get; init; } = [];
+
     /// <summary>True if the owner is a member organisation.</summary>
     public bool IsOwnedByMember { get; init; }
 
@@ -50,10 +53,10 @@ internal sealed record UpdateContext(
 
 /// <summary>The facts for the answer to an invitation.</summary>
 /// <param name="ReadWritingNumber">The number of the text that the centre has read; null for the current one.</param>
-/// <param name="CommentHash">The hash of its comment to the owner; null for none.</param>
+/// <param name="Comment">Its salted comment to the owner; null for none.</param>
 internal sealed record ConsentContext(
     int? ReadWritingNumber,
-    string? CommentHash,
+    StoredText? Comment,
     ImmutableArray<OrganisationId> AnsweringCentreIfClosedDown
 );
 
@@ -73,4 +76,8 @@ internal sealed record RedactionContext(ImmutableArray<TextHash> TextsToErase, i
 
     /// <summary>The <see cref="Update.OriginHashes"/>, if no text is left that they belong to.</summary>
     public ImmutableArray<string> OriginsToErase { get; init; } = [];
+
+    /// <summary>The hashes of all stored texts that go, also those that an earlier redaction has listed.</summary>
+    public ImmutableArray<string> AllHashesToErase() =>
+        [.. TextsToErase.Select(it => it.Hash), .. OriginsToErase, .. AttachmentHashesToErase];
 }

@@ -1,4 +1,3 @@
-using NetworkBackend.Centres;
 using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Removals;
 using Orleans.Concurrency;
@@ -20,7 +19,7 @@ internal sealed partial class UpdateGrain(
     ActiveUpdate active,
     LostItems lost,
     OriginalWatcher originals,
-    OriginalErasure originalErasure,
+    UpdateErasurePlanner erasures,
     SimilarUpdates similar,
     TimeProvider clock
 ) : ScheduledGrain<Update, UpdateEvent>(journal, clock), IUpdateGrain, ILoadsOnDemand
@@ -45,19 +44,10 @@ internal sealed partial class UpdateGrain(
         await context.Invoke();
     }
 
-    protected override async Task RecordDueEvents(CancellationToken cancellation)
-    {
-        var update = Committed;
-        if (update.PublishAt is null)
-        {
-            await EraseDeletedDraft(update, cancellation);
-            return;
-        }
-
-        var context = await lookup.LoadPublisherContext(update.Owner, [], update.Hashes.Networks, cancellation);
-        Command command = new(update.SystemEditor, $"{Id}@{update.PublishAt:O}", "");
-        await Execute(command, (it, _) => it.PublishIfScheduledTimeReached(context, Clock.Now()), cancellation);
-    }
+    protected override Task RecordDueEvents(CancellationToken cancellation) =>
+        Committed.PublishAt is null
+            ? EraseDeletedDraft(Committed, cancellation)
+            : PublishAsScheduled(Committed, cancellation);
 
     protected override Task<Outcome<Versioned<Update>>> AppendDecision(
         Command command,
@@ -105,12 +95,6 @@ internal sealed partial class UpdateGrain(
         return current.State.CheckVisible(viewer) is { } refusal ? refusal : current;
     }
 
-    private Refusal? CheckVisible(UpdateViewer viewer)
-    {
-        DeactivateSoonIfUnknown();
-        return Committed.CheckVisible(viewer);
-    }
-
     /// <summary>
     /// Looks up the caller's relation to the update, again if the update changed meanwhile, because its audience may
     /// have changed.
@@ -128,9 +112,6 @@ internal sealed partial class UpdateGrain(
             }
         }
     }
-
-    private Task<ImmutableArray<OrganisationId>> OwnerIfClosedDown(Caller by, CancellationToken cancellation) =>
-        GrainFactory.ClosedAmong([Committed.Owner], by, cancellation);
 
     private async Task<Outcome<UpdateView>> RecordAndView(
         Command command,

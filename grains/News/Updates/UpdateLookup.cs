@@ -188,6 +188,16 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
                 && await grains.NetworkQueries.IsMember(update.Hashes.Networks, organisation, cancellation)
         );
 
+    /// <summary>Those of the pictures that still exist, whoever owns them.</summary>
+    public async Task<IEnumerable<PictureId>> FindStoredPictures(
+        IEnumerable<PictureId> ids,
+        CancellationToken cancellation
+    )
+    {
+        var pictures = await grains.PictureQueries.ListByIds([.. ids.Distinct()], cancellation);
+        return pictures.Select(it => it.Id);
+    }
+
     /// <summary>True if one of the organisations is no member organisation.</summary>
     public async Task<bool> IncludesNonMemberOrganisation(
         ImmutableArray<OrganisationId> invited,

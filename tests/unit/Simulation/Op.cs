@@ -53,24 +53,25 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
         );
 
     public static Op TakeBack(Caller by, OrganisationId centre) =>
-        new($"take back from {centre}", by, (it, _) => it.TakeBack(by, centre));
+        new($"take back from {centre}", by, (it, now) => it.TakeBack(by, centre, now));
 
     public static Op AskAgain(Caller by, OrganisationId centre) =>
         new($"ask {centre} again", by, (it, _) => it.Reinvite(by, centre, closed: []));
 
     public static Op Remove(Caller by, OrganisationId centre) =>
-        new($"remove {centre}", by, (it, _) => it.RemoveCoPublisher(by, centre));
+        new($"remove {centre}", by, (it, now) => it.RemoveCoPublisher(by, centre, now));
 
     public static Op Publish(Caller by) => new("publish", by, (it, now) => it.Publish(by, nothingMissing, now));
 
-    public static Op Withdraw(Caller by) => new("withdraw", by, (it, now) => it.Withdraw(by, "feil", "hash", now));
+    public static Op Withdraw(Caller by) => new("withdraw", by, (it, now) => it.Withdraw(by, "feil", now));
 
     public static Op Answer(Caller by, OrganisationId centre, ConsentAnswer answer) =>
-        new($"{answer} for {centre}", by, (it, _) =>
+        new($"{answer} for {centre}", by, (it, now) =>
             it.Answer(
                 by,
                 new(centre, answer),
-                new(ReadWritingNumber: null, CommentHash: null, AnsweringCentreIfClosedDown: [])
+                new(ReadWritingNumber: null, Comment: null, AnsweringCentreIfClosedDown: []),
+                now
             )
         );
 }

@@ -3,7 +3,7 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>Decides how an announcement follows its source. Pure. It returns events, and so cannot refuse.</summary>
+/// <summary>Decides how an announcement follows its source. Pure, and never refuses.</summary>
 /// <param name="wantedAnnouncement">What the source asks for.</param>
 /// <param name="sourceTexts">The texts that the source has written so far. Any other is an edit by staff.</param>
 internal sealed class AnnouncementDecision(
@@ -17,7 +17,13 @@ internal sealed class AnnouncementDecision(
         wantedAnnouncement.Reason ?? "Nettverket har tatt ut saken."
     );
 
-    public ImmutableArray<UpdateEvent> Decide(Update update)
+    public Decision<UpdateEvent> Decide(Update update)
+    {
+        var events = EventsFor(update);
+        return Decision.Of(events).Storing(TextsToStore(update.With(events)));
+    }
+
+    private ImmutableArray<UpdateEvent> EventsFor(Update update)
     {
         Func<Update, IEnumerable<UpdateEvent>>[] steps =
         [
@@ -43,7 +49,7 @@ internal sealed class AnnouncementDecision(
     }
 
     /// <summary>The texts to store. One that no event names could never be erased.</summary>
-    public ImmutableArray<StoredText> TextsToStore(Update after)
+    private ImmutableArray<StoredText> TextsToStore(Update after)
     {
         ImmutableArray<StoredText> texts = [WantedTextToStore(after), _reason];
         return texts.RemoveAll(text =>

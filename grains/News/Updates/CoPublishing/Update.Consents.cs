@@ -68,7 +68,12 @@ internal sealed partial record Update
     }
 
     /// <summary>Accepts or declines an invitation, withdraws a consent, or comments.</summary>
-    public Decision<UpdateEvent> Answer(UpdateViewer viewer, InvitationAnswer answer, ConsentContext context)
+    public Decision<UpdateEvent> Answer(
+        UpdateViewer viewer,
+        InvitationAnswer answer,
+        ConsentContext context,
+        DateTimeOffset now
+    )
     {
         var centre = answer.Centre;
         var read = context.ReadWritingNumber;
@@ -91,13 +96,14 @@ internal sealed partial record Update
             (_, ConsentAnswer.Comment) => true,
             _ => false,
         };
-        if (isRepeated && context.CommentHash is null)
+        if (isRepeated && context.Comment is null)
         {
             return Decision.AlreadySo;
         }
 
         Decision<UpdateEvent> decision = CreateConsentEvent(viewer, answer, before, context);
-        return decision.RefuseIfCentreClosed(context.AnsweringCentreIfClosedDown, CentresJoiningWith);
+        decision = decision.RefuseIfCentreClosed(context.AnsweringCentreIfClosedDown, CentresJoiningWith);
+        return WithReplacedCommentsErased(decision.Storing(context.Comment), now);
     }
 
     private Refusal? CheckAnswer(InvitationAnswer answer, CentreConsent? before, int? read)
@@ -157,12 +163,12 @@ internal sealed partial record Update
 
         // An operator answers for the centres of an activity, who agreed to organise it. The owner need not be
         // notified.
-        var isNews = !viewer.By.IsOperator && (consent != before.Consent || context.CommentHash is not null);
+        var isNews = !viewer.By.IsOperator && (consent != before.Consent || context.Comment is not null);
         return new(
             answer.Centre,
             consent,
             Writing: acceptsEarlierText ? writing : null,
-            context.CommentHash,
+            context.Comment?.Hash,
             IsNews: isNews ? true : null
         );
     }
@@ -198,13 +204,13 @@ internal sealed partial record Update
         };
     }
 
-    public Decision<UpdateEvent> TakeBack(UpdateViewer viewer, OrganisationId centre) =>
+    public Decision<UpdateEvent> TakeBack(UpdateViewer viewer, OrganisationId centre, DateTimeOffset now) =>
         (CheckEditorOfOwner(viewer), State, CoPublisherConsents.ConsentOf(centre)) switch
         {
             ({ } refusal, _, _) => refusal,
             (_, UpdateState.Withdrawn, _) => UpdateRefusals.IsWithdrawn,
             (_, _, null) => Decision.AlreadySo,
-            (_, _, ConsentState.Invited) => new InvitationTakenBack(centre),
+            (_, _, ConsentState.Invited) => WithReplacedCommentsErased(new InvitationTakenBack(centre), now),
             _ => UpdateRefusals.HasAnswered,
         };
 
@@ -225,8 +231,10 @@ internal sealed partial record Update
         return decision.RefuseIfCentreClosed(closed, CentresJoiningWith);
     }
 
-    public Decision<UpdateEvent> RemoveCoPublisher(UpdateViewer viewer, OrganisationId centre) =>
-        CheckCanChangeCoPublisher(viewer, centre) is { } refusal ? refusal : DecideRemovalOf(centre);
+    public Decision<UpdateEvent> RemoveCoPublisher(UpdateViewer viewer, OrganisationId centre, DateTimeOffset now) =>
+        CheckCanChangeCoPublisher(viewer, centre) is { } refusal
+            ? refusal
+            : WithReplacedCommentsErased(DecideRemovalOf(centre), now);
 
     /// <summary>A removal is a withdrawn consent that the centre cannot give again by itself.</summary>
     public Decision<UpdateEvent> DecideRemovalOf(OrganisationId centre) =>
@@ -239,7 +247,7 @@ internal sealed partial record Update
             _ => new ConsentGiven(centre, ConsentState.Withdrawn) { IsRemoval = true },
         };
 
-    public Decision<UpdateEvent> Read(UpdateViewer viewer, OrganisationId centre)
+    public Decision<UpdateEvent> MarkNoticesAsRead(UpdateViewer viewer, OrganisationId centre)
     {
         var refusal = CheckVisible(viewer) ?? CheckEditorOf(viewer, centre);
         if (refusal is not null)
@@ -273,7 +281,25 @@ internal sealed partial record Update
             return UpdateRefusals.WrittenMeanwhile;
         }
 
-        return hashes.IsEmpty ? Decision.AlreadySo : TextsRedacted.ForComments(hashes, now);
+        return EraseComments(hashes, now);
+    }
+
+    /// <summary>Erases what centres wrote with their answers, or networks with a removal.</summary>
+    public static Decision<UpdateEvent> EraseComments(ImmutableArray<string> hashes, DateTimeOffset now) =>
+        hashes.IsEmpty
+            ? Decision.AlreadySo
+            : Decision.Of<UpdateEvent>(TextsRedacted.ForComments(hashes, now)).Erasing(hashes);
+
+    /// <summary>True if the caller may compare the content with the one that this centre answered.</summary>
+    public bool ShowsChangesSinceAnswer(Caller by, OrganisationId centre) =>
+        by.MayReadFor(centre) && State != UpdateState.Withdrawn;
+
+    /// <summary>No page shows a replaced comment, so nobody could find or erase it later.</summary>
+    private Decision<UpdateEvent> WithReplacedCommentsErased(Decision<UpdateEvent> decision, DateTimeOffset now)
+    {
+        var replaced = AnswerComments.Except(With(decision.Events).AnswerComments);
+        var erasure = EraseComments([.. replaced.Select(it => it.Hash)], now);
+        return decision.Then(_ => erasure) with { EventsWhoseWordsAreKept = decision.Events };
     }
 
     private Refusal? CheckCanChangeCoPublisher(UpdateViewer viewer, OrganisationId centre) =>

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
 using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
@@ -26,7 +27,6 @@ internal sealed partial record Update
         UpdateViewer viewer,
         RedactionRequest redaction,
         RedactionContext context,
-        string reasonHash,
         DateTimeOffset now
     )
     {
@@ -49,12 +49,21 @@ internal sealed partial record Update
             return UpdateRefusals.WrittenMeanwhile;
         }
 
-        if (texts.IsEmpty)
-        {
-            return Decision.AlreadySo;
-        }
+        var reason = StoredTextFactory.FromBody(redaction.Reason);
+        Decision<UpdateEvent> decision = texts.IsEmpty
+            ? Decision.AlreadySo
+            : MarkAsNews(CreateRedactedEvent(redaction, texts, context, reason.Hash, now));
+        return decision.Storing(reason).Erasing(context.AllHashesToErase());
+    }
 
-        TextsRedacted erasure = new(
+    private static TextsRedacted CreateRedactedEvent(
+        RedactionRequest redaction,
+        ImmutableArray<TextHash> texts,
+        RedactionContext context,
+        string reasonHash,
+        DateTimeOffset now
+    ) =>
+        new(
             redaction.Revision,
             Languages: [.. texts.Select(it => it.Language).Distinct()],
             Hashes:
@@ -68,8 +77,6 @@ internal sealed partial record Update
             Pictures: context.PicturesToErase.IsEmpty ? null : context.PicturesToErase,
             Files: context.FilesToErase.IsEmpty ? null : context.FilesToErase
         );
-        return MarkAsNews(erasure);
-    }
 
     /// <summary>Marks an erasure as news if co-publishers can have shared something that it erases.</summary>
     /// <param name="published">Every content that readers have seen.</param>

@@ -49,19 +49,20 @@ internal sealed partial record Update
         };
 
     /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
-    public Decision<UpdateEvent> WithdrawForErasure(
-        UpdateViewer viewer,
-        string reason,
-        string reasonHash,
-        DateTimeOffset now
-    ) => BeforeDeletion.Withdraw(viewer, reason, reasonHash, now);
+    public Decision<UpdateEvent> WithdrawForErasure(UpdateViewer viewer, string reason, DateTimeOffset now) =>
+        (BeforeDeletion.CheckEditorOfOwner(viewer), State) switch
+        {
+            ({ } refusal, _) => refusal,
+            (_, UpdateState.Withdrawn) => Decision.AlreadySo,
+            _ => BeforeDeletion.Withdraw(viewer, reason, now),
+        };
 
     /// <summary>
     /// Withdraws a deleted draft when the time for its erasure has come. Does nothing if somebody has restored it
     /// meanwhile.
     /// </summary>
-    public Decision<UpdateEvent> WithdrawForErasureWhenDue(string reason, string reasonHash, DateTimeOffset now) =>
+    public Decision<UpdateEvent> WithdrawForErasureWhenDue(string reason, DateTimeOffset now) =>
         State == UpdateState.Deleted && EraseAt <= now
-            ? WithdrawForErasure(SystemEditor, reason, reasonHash, now)
+            ? WithdrawForErasure(SystemEditor, reason, now)
             : Decision.AlreadySo;
 }

@@ -17,7 +17,7 @@ internal sealed partial record Update
     /// <summary>The similar updates about which nobody has decided.</summary>
     public ImmutableArray<UpdateId> SimilarToReview { get; init; } = [];
 
-    public Decision<UpdateEvent> RecordSimilar(IEnumerable<UpdateId> similar)
+    public Decision<UpdateEvent> AddSimilarToReview(IEnumerable<UpdateId> similar)
     {
         ImmutableArray<UpdateId> found = [.. similar.Except(SimilarToReview)];
         return found.IsEmpty ? Decision.AlreadySo : new SimilarUpdatesFound(found);
@@ -37,7 +37,19 @@ internal sealed partial record Update
 
     public Refusal? CheckCanListSimilar(UpdateViewer viewer) => BeforeDeletion.CheckEditorOfOwner(viewer);
 
-    public Decision<UpdateEvent> RecordReview(SimilarUpdatesReview review)
+    public bool ShowsSimilarToReview(Caller by) =>
+        State != UpdateState.Unknown && by.MayReadFor(Owner) && by.MayReadUpdates();
+
+    /// <summary>The update with only the content that stays after an erasure.</summary>
+    public Update RemainderAfter(PlannedErasure erasure) =>
+        erasure switch
+        {
+            { IsWhole: true } => this with { Hashes = None.Hashes },
+            { Correction: { } corrected } => this with { Hashes = UpdateTexts.ToHashesAndTexts(corrected).Said },
+            _ => this,
+        };
+
+    public Decision<UpdateEvent> EndReview(SimilarUpdatesReview review)
     {
         ImmutableArray<UpdateId> decided = [.. SimilarToReview.Intersect(review.Erase.Concat(review.Keep))];
         return decided.IsEmpty ? Decision.AlreadySo : new SimilarUpdatesReviewed(decided);

@@ -1,8 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Files;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Updates;
 
@@ -33,69 +30,78 @@ internal sealed partial class UpdateGrain : IUpdateErasure
     public async Task<bool> RemoveDeletedPicture(PictureId picture, CancellationToken cancellation)
     {
         Command command = new(Caller.System, $"{Id}:forget:{picture}", Fingerprint: "");
-        var outcome = await RecordAndErase(command, _ => Decision.AlreadySo, Plan, it => it.WriteCount, cancellation);
+        var erasure = erasures.ForDeletedPicture(picture, cancellation);
+        var outcome = await Execute(
+            command,
+            _ => Decision.AlreadySo,
+            cancellation,
+            CommandOptions.SkipsEmptyCommand,
+            erasure
+        );
         return outcome.Succeeded;
-
-        async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
-        {
-            var reason = StoredTextFactory.FromBody("Et bilde er slettet.");
-            var ownWritings = await history.ListWritings(cancellation);
-            var writings = ownWritings.Select(it => it.Said).Concat(before.Originals.Select(it => it.Said));
-            var isNews = await lookup.WasPictureDeletedByStaff(picture, cancellation);
-            var published = isNews ? await history.ListPublishedContents(cancellation) : [];
-            var redaction = before.RedactionEventForDeletedPicture(
-                picture,
-                writings,
-                published,
-                reason.Hash,
-                Clock.Now()
-            );
-            return redaction is not null
-                ? new(redaction, new AppendExtras([reason], [.. ErasureStatementsFor(redaction)]))
-                : new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
-        }
     }
 
     public async Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation)
     {
-        var hasPublicReason = Committed is { State: UpdateState.Withdrawn, Published: not null };
-        var outcome = Committed.IsAlreadyWithdrawnFor(command)
-            ? await Get(command.By, cancellation)
-            : await WithdrawForErasure(command, reason, cancellation);
-
-        // The reason for an earlier withdrawal can name the same person.
-        if (outcome.Succeeded && hasPublicReason && !WithdrawalReasons.IsAutomatic(reason))
+        var withdrawn = await WithdrawForErasure(command, reason, cancellation);
+        if (!withdrawn.Succeeded)
         {
-            var replacement = StoredTextFactory.FromBody(reason);
-            outcome = await CorrectWithdrawalReason(command.Step("reason"), replacement, cancellation);
+            return withdrawn;
         }
 
         // Before the texts: a deleted draft is due until these are gone, so a crash leaves no comment behind.
-        if (outcome.Succeeded && !(await history.CommentHashesOf(null, cancellation)).IsEmpty)
+        var outcome = await RedactAllComments(StepOfErasure(command, "comments"), cancellation) ?? withdrawn;
+        if (!outcome.Succeeded)
         {
-            var stepCommand = command with { Id = $"{command.Id}:comments", Expected = null };
-            outcome = await RedactComments(stepCommand, (OrganisationId?)null, cancellation);
+            return outcome;
         }
 
-        if (outcome.Succeeded)
+        await GrainFactory.Recommendations(Id).Erase(StepOfErasure(command, "recommendations"), cancellation);
+        for (var revision = outcome.Value.Revision; outcome.Succeeded && revision > 0; revision--)
         {
-            await GrainFactory
-                .Recommendations(Id)
-                .Erase(command with { Id = $"{command.Id}:recommendations", Expected = null }, cancellation);
-        }
-
-        var lastRevision = outcome.Succeeded ? outcome.Value.Revision : 0;
-        for (var revision = lastRevision; outcome.Succeeded && revision > 0; revision--)
-        {
-            var stepCommand = command with
-            {
-                Id = string.Create(CultureInfo.InvariantCulture, $"{command.Id}:{revision}"),
-                Expected = null,
-            };
-            outcome = await RedactRevision(stepCommand, new RedactionRequest(revision, [], reason), cancellation);
+            var step = StepOfErasure(command, revision.ToString(CultureInfo.InvariantCulture));
+            outcome = await RedactRevision(step, new RedactionRequest(revision, Languages: [], reason), cancellation);
         }
 
         return outcome;
+    }
+
+    private static Command StepOfErasure(Command command, string step) =>
+        command with
+        {
+            Id = $"{command.Id}:{step}",
+            Expected = null,
+        };
+
+    private async Task<Outcome<UpdateView>> WithdrawForErasure(
+        Command command,
+        string reason,
+        CancellationToken cancellation
+    )
+    {
+        var before = Committed;
+        var outcome = before.IsAlreadyWithdrawnFor(command)
+            ? await Get(command.By, cancellation)
+            : await Execute(command, (it, viewer) => it.WithdrawForErasure(viewer, reason, Clock.Now()), cancellation);
+        return outcome.Succeeded && before.IsReasonReplacedByErasure(reason)
+            ? await Withdraw(command.Step("reason"), reason, cancellation)
+            : outcome;
+    }
+
+    /// <returns>Null if there are none.</returns>
+    private async Task<Outcome<UpdateView>?> RedactAllComments(Command command, CancellationToken cancellation)
+    {
+        var hashes = await history.CommentHashesOf(centre: null, cancellation);
+        if (hashes.IsEmpty)
+        {
+            return null;
+        }
+
+        return await Execute(
+            command,
+            (it, viewer) => it.RedactComments(viewer, centre: null, hashes, Clock.Now()),
+            cancellation
+        );
     }
 
     private async Task<WriteAttempt<UpdateView>> TryRedact(
@@ -104,52 +110,15 @@ internal sealed partial class UpdateGrain : IUpdateErasure
         CancellationToken cancellation
     )
     {
-        var reason = StoredTextFactory.FromBody(redaction.Reason);
         var context = await history.LoadRedactionContext(redaction.Revision, redaction.Languages, cancellation);
-        var before = Committed;
-        context = context with { OriginsToErase = before.OriginHashesErasedWith(context.TextsToErase) };
-        ImmutableArray<string> hashes =
-        [
-            .. context.TextsToErase.Select(it => it.Hash),
-            .. context.OriginsToErase,
-            .. context.AttachmentHashesToErase,
-        ];
-        AppendExtras extras = new(
-            [reason],
-            [
-                ErasedTexts.EraseStatement(Journal.Stream, hashes),
-                .. context.PicturesToErase.SelectMany(it =>
-                    StoredPictures.EraseIfUnusedStatements(it, Id, Clock.Now())
-                ),
-                .. FileTables.EraseUnusedFilesStatements(context.FilesToErase, Id),
-                .. before.State == UpdateState.Withdrawn
-                    ? new[] { UnsavedCopies.DeleteFormsStatement(Journal.Stream) }
-                    : [],
-            ]
-        );
-        var viewer = await LoadViewer(command.By, cancellation);
-        var recorded = await RecordAndErase(
+        var outcome = await Execute(
             command,
-            it => it.Redact(viewer, redaction, context, reason.Hash, Clock.Now()),
-            Plan,
-            it => it.PlanningBasis,
+            (it, viewer) => it.Redact(viewer, redaction, context, Clock.Now()),
             cancellation,
-            contended: UpdateRefusals.WrittenMeanwhile
+            erasure: erasures.ForRedaction(command, redaction, context, cancellation)
         );
-        var outcome = await ToViewOutcome(command, recorded, cancellation);
         var wasEdited = Committed.WriteCount != context.SearchedWritingCount;
         return new(outcome, IsOutdated: wasEdited || outcome.Refusal == UpdateRefusals.WrittenMeanwhile);
-
-        Task<ErasurePlan<UpdateEvent>> Plan(Update update, ImmutableArray<UpdateEvent> events)
-        {
-            ErasurePlan<UpdateEvent> plan = new(Decision.AlreadySo, extras);
-            PendingErasure erasure = new(Id, update, update.With(events), reason.Hash);
-            var isOfCopy = update.State == UpdateState.Merged || WithdrawalReasons.IsAutomatic(redaction.Reason);
-            var isRequested = !command.IsExpiry && !isOfCopy;
-            return events.IsEmpty
-                ? Task.FromResult(plan)
-                : WithFollowUp(plan, erasure, [.. events.OfType<TextsRedacted>()], isRequested, cancellation);
-        }
     }
 
     /// <param name="correction">The change that is saved with the erasure; null for none.</param>
@@ -161,47 +130,19 @@ internal sealed partial class UpdateGrain : IUpdateErasure
         CancellationToken cancellation
     )
     {
-        var viewer = await LoadViewer(command.By, cancellation);
-        var outcome = await RecordAndErase(command, Decide, Plan, it => it.PlanningBasis, cancellation);
+        var erasure = erasures.ForEarlierRevisions(correction, number, cancellation);
+        var outcome = await Execute(command, Decide, cancellation, erasure: erasure);
         if (outcome.Succeeded)
         {
             await EraseMergedCopies();
         }
 
-        return await ToViewOutcome(command, outcome, cancellation);
+        return outcome;
 
-        Decision<UpdateEvent> Decide(Update update)
+        Decision<UpdateEvent> Decide(Update update, UpdateViewer viewer)
         {
             var corrected = correction?.Decide(update, viewer, Clock.Now()) ?? Decision.AlreadySo;
             return corrected.Then(_ => update.CheckCanEraseRevision(viewer, number));
-        }
-
-        async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
-        {
-            var reason = StoredTextFactory.FromBody(ErasedTexts.AfterCorrection);
-            var texts = correction?.Content.TextsToStore ?? [];
-            var corrected = before.With(events);
-            var redactions = await RedactionsOfEarlierContent(corrected, number, reason.Hash, cancellation);
-            var published = await history.ListPublishedContents(cancellation);
-            ImmutableArray<UpdateEvent> marked = [.. redactions.Select(it => before.MarkAsNewsIfShared(it, published))];
-            ErasurePlan<UpdateEvent> plan = new(
-                marked,
-                new AppendExtras([.. texts, reason], [.. redactions.SelectMany(ErasureStatementsFor)])
-            );
-
-            // A mirror may ask for an erasure with every post, also if there is nothing to erase.
-            var isFromWebsite = correction?.MirrorOrImportRevision is not null;
-            if (isFromWebsite && redactions.All(it => it.Languages.IsEmpty && it.Pictures is null))
-            {
-                return plan;
-            }
-
-            PendingErasure erasure = new(Id, before, corrected.With(marked), reason.Hash)
-            {
-                NewTexts = texts,
-                IsFromWebsite = isFromWebsite,
-            };
-            return await WithFollowUp(plan, erasure, redactions, isRequested: true, cancellation);
         }
     }
 
@@ -232,69 +173,5 @@ internal sealed partial class UpdateGrain : IUpdateErasure
                 await GrainFactory.Update(copy.Id).RedactRevision(command, redaction, CancellationToken.None);
             }
         }
-    }
-
-    /// <summary>The events that erase what a revision, or any, has and the update lacks.</summary>
-    private async Task<TextsRedacted[]> RedactionsOfEarlierContent(
-        Update update,
-        int? revision,
-        string reasonHash,
-        CancellationToken cancellation
-    )
-    {
-        var all = await history.ListWritings(cancellation);
-        var writings = all.RemoveAll(it => revision is not null && it.Revision != revision);
-        var shownPictures = writings.SelectMany(it => it.Said.PictureIds()).Distinct();
-        var pictures = await GrainFactory.PictureQueries.ListByIds([.. shownPictures], cancellation);
-        return [.. update.RedactionsOfEarlierContent(writings, pictures.Select(it => it.Id), reasonHash, Clock.Now())];
-    }
-
-    private IEnumerable<Statement> ErasureStatementsFor(TextsRedacted redaction) =>
-        [
-            ErasedTexts.EraseStatement(Journal.Stream, redaction.Hashes),
-            .. (redaction.Pictures ?? []).SelectMany(it => StoredPictures.EraseIfUnusedStatements(it, Id, Clock.Now())),
-            .. FileTables.EraseUnusedFilesStatements(redaction.Files ?? [], Id),
-        ];
-
-    private async Task<Outcome<UpdateView>> CorrectWithdrawalReason(
-        Command command,
-        StoredText reason,
-        CancellationToken cancellation
-    )
-    {
-        var viewer = await LoadViewer(command.By, cancellation);
-        var outcome = await RecordAndErase(
-            command,
-            it => it.CorrectWithdrawalReason(viewer, reason.Body, reason.Hash),
-            (before, _) =>
-                Task.FromResult(
-                    new ErasurePlan<UpdateEvent>(
-                        Decision.AlreadySo,
-                        new AppendExtras(
-                            [reason],
-                            ErasedTexts.DeleteReplacedStatements(
-                                Journal.Stream,
-                                before.ReasonHash == reason.Hash ? [] : [before.ReasonHash!]
-                            )
-                        )
-                    )
-                ),
-            it => it.ReasonHash!,
-            cancellation
-        );
-        return await ToViewOutcome(command, outcome, cancellation);
-    }
-
-    /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
-    private Task<Outcome<UpdateView>> WithdrawForErasure(Command command, string reason, CancellationToken cancellation)
-    {
-        var storedText = StoredTextFactory.FromBody(reason);
-        var extras = AppendExtras.None with { Texts = [storedText] };
-        return RecordAndView(
-            command,
-            (it, viewer) => it.WithdrawForErasure(viewer, reason, storedText.Hash, Clock.Now()),
-            extras,
-            cancellation
-        );
     }
 }

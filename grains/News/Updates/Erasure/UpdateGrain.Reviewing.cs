@@ -12,29 +12,19 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        if (await LoadForEditor(by, cancellation) is not { } update)
-        {
-            return [];
-        }
-
-        var staying = erasure switch
-        {
-            { IsWhole: true } => Update.None.Hashes,
-            { Correction: { } corrected } => UpdateTexts.ToHashesAndTexts(corrected).Said,
-            _ => update.Hashes,
-        };
-        var remainder = update with { Hashes = staying };
-        var redactions = await RedactionsOfEarlierContent(remainder, erasure.Revision, reasonHash: "", cancellation);
-        return await FindSimilar(update.Owner, redactions, cancellation);
+        await Read(cancellation);
+        var viewer = await LoadViewer(by, cancellation);
+        var update = Committed;
+        var mayErase = update.CheckCanListSimilar(viewer) is null;
+        return mayErase ? await erasures.FindSimilarBefore(update, erasure, cancellation) : [];
     }
 
     public async Task<ImmutableArray<SimilarUpdate>> ListSimilarToReview(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        DeactivateSoonIfUnknown();
-        var update = Committed;
-        var mayRead = Exists && by.MayReadFor(update.Owner) && by.MayReadUpdates();
-        return mayRead ? await similar.Describe(update.Owner, update.SimilarToReview, cancellation) : [];
+        var (update, _) = await Read(cancellation);
+        return update.ShowsSimilarToReview(by)
+            ? await similar.Describe(update.Owner, update.SimilarToReview, cancellation)
+            : [];
     }
 
     public async Task<Outcome<UpdateView>> ReviewSimilarUpdates(
@@ -43,12 +33,11 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
+        await Read(cancellation);
         var viewer = await LoadViewer(command.By, cancellation);
         var ofOwner = Exists ? await similar.FilterByOwner(Committed.Owner, review.Erase.Remove(Id), cancellation) : [];
         if (Committed.CheckReview(viewer, review, ofOwner) is { } refusal)
         {
-            DeactivateSoonIfUnknown();
             return refusal;
         }
 
@@ -62,7 +51,7 @@ internal sealed partial class UpdateGrain
             }
         }
 
-        return await RecordAndView(command, (it, _) => it.RecordReview(review), AppendExtras.None, cancellation);
+        return await Execute(command, (it, _) => it.EndReview(review), cancellation);
     }
 
     private async Task<Outcome<UpdateView>> EraseSimilar(
@@ -77,50 +66,8 @@ internal sealed partial class UpdateGrain
 
         // Its own erasure finds the updates about which staff have just decided.
         SimilarUpdatesReview decided = new(Erase: [], Keep: [Id, .. review.Keep, .. review.Erase]);
-        return outcome.Succeeded ? await grain.ReviewSimilarUpdates(command.Step("review"), decided, cancellation) : outcome;
-    }
-
-    private async Task<Update?> LoadForEditor(Caller by, CancellationToken cancellation)
-    {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        DeactivateSoonIfUnknown();
-        var viewer = await LoadViewer(by, cancellation);
-        return Committed.CheckCanListSimilar(viewer) is null ? Committed : null;
-    }
-
-    private Task<ImmutableArray<SimilarUpdate>> FindSimilar(
-        OrganisationId owner,
-        IReadOnlyCollection<TextsRedacted> redactions,
-        CancellationToken cancellation
-    ) =>
-        similar.Find(
-            Id,
-            owner,
-            redactions.SelectMany(it => it.Hashes),
-            redactions.SelectMany(it => it.Pictures ?? []),
-            cancellation
-        );
-
-    /// <summary>Adds to a plan what follows from its redactions: for the original, and for similar updates.</summary>
-    /// <param name="isRequested">False if the server erases by itself, so that nobody has asked to be removed.</param>
-    private async Task<ErasurePlan<UpdateEvent>> WithFollowUp(
-        ErasurePlan<UpdateEvent> plan,
-        PendingErasure erasure,
-        IReadOnlyCollection<TextsRedacted> redactions,
-        bool isRequested,
-        CancellationToken cancellation
-    )
-    {
-        var ofOriginal = await originalErasure.Plan(erasure, cancellation);
-        var found = isRequested ? await FindSimilar(erasure.After.Owner, redactions, cancellation) : [];
-        var decision = plan
-            .Decision.Then(_ => ofOriginal.Decision)
-            .Then(_ => erasure.After.RecordSimilar(found.Select(it => it.Id)));
-        var extras = plan.Extras with
-        {
-            Texts = plan.Extras.Texts.AddRange(ofOriginal.Extras.Texts),
-            ExtraStatements = plan.Extras.ExtraStatements.AddRange(ofOriginal.Extras.ExtraStatements),
-        };
-        return new(decision, extras);
+        return outcome.Succeeded
+            ? await grain.ReviewSimilarUpdates(command.Step("review"), decided, cancellation)
+            : outcome;
     }
 }

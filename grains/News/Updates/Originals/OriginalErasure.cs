@@ -1,5 +1,3 @@
-using NetworkBackend.Shared.Texts;
-
 namespace NetworkBackend.Updates;
 
 /// <summary>An erasure of an update's texts, before it is recorded.</summary>
@@ -20,7 +18,7 @@ internal sealed record PendingErasure(UpdateId Id, Update Before, Update After, 
 /// </summary>
 internal sealed class OriginalErasure(UpdateHistory history, UpdateLookup lookup, TimeProvider clock) : IScoped
 {
-    public async Task<ErasurePlan<UpdateEvent>> Plan(PendingErasure erasure, CancellationToken cancellation)
+    public async Task<Decision<UpdateEvent>> Plan(PendingErasure erasure, CancellationToken cancellation)
     {
         var update = erasure.After;
         var shown = await history.ReadContent(
@@ -41,10 +39,13 @@ internal sealed class OriginalErasure(UpdateHistory history, UpdateLookup lookup
             steps.Events.Add(
                 new TextsRedacted(update.Revision, [], hashes, erasure.ReasonHash, clock.Now(), OfDrafts: true)
             );
-            steps.Statements.Add(ErasedTexts.EraseStatement($"update/u:{erasure.Id}", hashes));
         }
 
-        return new(steps.Events.ToImmutableArray(), new AppendExtras([.. steps.Texts], [.. steps.Statements]));
+        return Decision
+            .Of<UpdateEvent>([.. steps.Events])
+            .Storing(steps.Texts)
+            .Erasing(hashes)
+            .Writing(steps.Statements);
     }
 
     private async Task AddLinkErasure(

@@ -2,12 +2,16 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Feeds;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
 /// <summary>Member organisations as publishers, and what networks decide about an update.</summary>
 internal sealed partial record Update
 {
+    /// <summary>The recorded reason of the withdrawal. Only the owner reads the coordinator's own words.</summary>
+    private const string WithoutNetwork = "Nettverket har tatt ut saken.";
+
     /// <summary>The member organisations that publish or co-publish it.</summary>
     [JsonIgnore]
     public IEnumerable<OrganisationId> PublishingMembers =>
@@ -17,37 +21,43 @@ internal sealed partial record Update
     [JsonIgnore]
     public IEnumerable<OrganisationId> PublishingCentres => AcceptedCentres.Prepend(Owner).Except(PublishingMembers);
 
-    /// <param name="removed">The removal.</param>
-    /// <param name="withdrawn">What follows if the update cannot stay without a network.</param>
-    public Decision<UpdateEvent> RemoveNetwork(UpdateNetworkRemoved removed, UpdateWithdrawn withdrawn)
+    /// <summary>Removes a network, and withdraws an update that cannot stay without one.</summary>
+    public Decision<UpdateEvent> RemoveNetwork(NetworkId network, StoredText reason, DateTimeOffset now)
     {
-        if (RemovedFromNetworks.Contains(removed.Network))
+        if (RemovedFromNetworks.Contains(network))
         {
             return Decision.AlreadySo;
         }
 
         var mayReturn = (IsWithdrawnAtSource || MayReturn) && Published is not null;
-        if ((State != UpdateState.Published && !mayReturn) || !Hashes.Networks.Contains(removed.Network))
+        if ((State != UpdateState.Published && !mayReturn) || !Hashes.Networks.Contains(network))
         {
             return NetworkRefusals.NoSuchItem;
         }
 
-        var staysPublished = !(IsOwnedByMember || IsForMembers) || Hashes.Networks.Any(it => it != removed.Network);
-        ImmutableArray<UpdateEvent> events = staysPublished ? [removed] : [removed, withdrawn];
-        return events;
+        UpdateNetworkRemoved removed = new(network, reason.Hash);
+        var staysPublished = !(IsOwnedByMember || IsForMembers) || Hashes.Networks.Any(it => it != network);
+        if (staysPublished)
+        {
+            return Decision.Of<UpdateEvent>(removed).Storing(reason);
+        }
+
+        var publicReason = StoredTextFactory.FromBody(WithoutNetwork);
+        UpdateWithdrawn withdrawn = new(publicReason.Hash, now);
+        return Decision.Of<UpdateEvent>(removed, withdrawn).Storing(publicReason, reason);
     }
 
-    public Decision<UpdateEvent> AcknowledgeRemoval(
-        UpdateViewer viewer,
-        ImmutableArray<string> reasons,
-        DateTimeOffset now
-    ) =>
-        CheckEditorOfOwner(viewer) switch
+    /// <summary>Erases the reason that a network gave for a removal.</summary>
+    public Decision<UpdateEvent> AcknowledgeRemoval(UpdateViewer viewer, NetworkId network, DateTimeOffset now)
+    {
+        if (CheckEditorOfOwner(viewer) is { } refusal)
         {
-            { } refusal => refusal,
-            _ when !AnswerComments.Any(it => reasons.Contains(it.Hash)) => Decision.AlreadySo,
-            _ => TextsRedacted.ForComments(reasons, now),
-        };
+            return refusal;
+        }
+
+        var reasons = AnswerComments.Where(it => it.Removed == network);
+        return EraseComments([.. reasons.Select(it => it.Hash)], now);
+    }
 
     /// <summary>Its removals, with the reasons that the owner has yet to read.</summary>
     public ImmutableArray<RemovedNetwork> RemovedNetworksWithReasons() =>

@@ -2,6 +2,7 @@ using NetworkBackend.Centres;
 using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
@@ -83,41 +84,60 @@ internal sealed partial record Update
         return published with { AsScheduled = true };
     }
 
-    public Decision<UpdateEvent> Withdraw(UpdateViewer viewer, string reason, string reasonHash, DateTimeOffset now) =>
-        (CheckEditorOfOwner(viewer), State) switch
-        {
-            ({ } refusal, _) => refusal,
-            (_, UpdateState.Withdrawn) => Decision.AlreadySo,
-            _ when string.IsNullOrWhiteSpace(reason) => UpdateRefusals.NoReason,
-            _ when CommandTextFields.WithdrawalReason.Check(reason) is { } tooLong => tooLong,
-            _ => new UpdateWithdrawn(reasonHash, now, IsNews: IsWithdrawalNews(reason) ? true : null),
-        };
-
-    private bool IsWithdrawalNews(string reason) =>
-        State == UpdateState.Published && ConsentingCentres.Any() && !WithdrawalReasons.IsAutomatic(reason);
-
-    /// <summary>Gives a withdrawn update another reason. The time stays.</summary>
-    public Decision<UpdateEvent> CorrectWithdrawalReason(UpdateViewer viewer, string reason, string reasonHash)
+    /// <summary>Withdrawing a withdrawn update corrects its reason.</summary>
+    public Decision<UpdateEvent> Withdraw(UpdateViewer viewer, string reason, DateTimeOffset now)
     {
-        var refusal = CheckEditorOfOwner(viewer) ?? CommandTextFields.WithdrawalReason.Check(reason);
-        if (refusal is not null)
+        if (CheckEditorOfOwner(viewer) is { } refusal)
         {
             return refusal;
         }
 
-        if (string.IsNullOrWhiteSpace(reason))
+        var storedReason = StoredTextFactory.FromBody(reason);
+        var decision =
+            State == UpdateState.Withdrawn ? CorrectReason(storedReason) : BeginWithdrawal(storedReason, now);
+        return decision.Storing(storedReason);
+    }
+
+    private Decision<UpdateEvent> BeginWithdrawal(StoredText reason, DateTimeOffset now)
+    {
+        if (string.IsNullOrWhiteSpace(reason.Body))
         {
             return UpdateRefusals.NoReason;
         }
 
-        // Staff who withdraw it themselves keep it from returning, whatever their reason.
-        var isTemporary = IsWithdrawnForPassword || IsWithdrawnForAbsence || IsHiddenForComparison;
-        if (reasonHash == ReasonHash && !isTemporary)
+        if (CommandTextFields.WithdrawalReason.Check(reason.Body) is { } tooLong)
         {
-            return Decision.AlreadySo;
+            return tooLong;
         }
 
-        return new UpdateWithdrawn(reasonHash, Withdrawn!.Value);
+        return new UpdateWithdrawn(reason.Hash, now, IsNews: IsWithdrawalNews(reason.Body) ? true : null);
+    }
+
+    private bool IsWithdrawalNews(string reason) =>
+        State == UpdateState.Published && ConsentingCentres.Any() && !WithdrawalReasons.IsAutomatic(reason);
+
+    /// <summary>Gives a withdrawn update another reason, and deletes the earlier one. The time stays.</summary>
+    private Decision<UpdateEvent> CorrectReason(StoredText reason)
+    {
+        if (CommandTextFields.WithdrawalReason.Check(reason.Body) is { } tooLong)
+        {
+            return tooLong;
+        }
+
+        if (string.IsNullOrWhiteSpace(reason.Body))
+        {
+            return UpdateRefusals.NoReason;
+        }
+
+        Decision<UpdateEvent> withdrawal = new UpdateWithdrawn(reason.Hash, Withdrawn!.Value);
+        if (reason.Hash != ReasonHash)
+        {
+            return withdrawal.Deleting(ReasonHash!);
+        }
+
+        // Staff who withdraw it themselves keep it from returning, whatever their reason.
+        var isTemporary = IsWithdrawnForPassword || IsWithdrawnForAbsence || IsHiddenForComparison;
+        return isTemporary ? withdrawal : Decision.AlreadySo;
     }
 
     /// <summary>
@@ -126,6 +146,10 @@ internal sealed partial record Update
     /// </summary>
     public bool IsAlreadyWithdrawnFor(Command command) =>
         State == UpdateState.Withdrawn && (Published is null || command.Expected is null);
+
+    /// <summary>The public reason for an earlier withdrawal can name the person who is erased.</summary>
+    public bool IsReasonReplacedByErasure(string erasureReason) =>
+        State == UpdateState.Withdrawn && Published is not null && !WithdrawalReasons.IsAutomatic(erasureReason);
 
     private static (DateTimeOffset Time, Refusal? Refusal) ResolveFutureTime(Moment moment, DateTimeOffset now) =>
         Oslo.InstantOrRefusalOf(moment) switch

@@ -70,7 +70,7 @@ internal sealed partial class UpdateGrain
     {
         if (!Committed.IsLinkErased && await WasLinkErasedBeforeRestore(cancellation))
         {
-            await Record(CommandOfOwner("erase-link"), it => new OriginalLinkErased(it.Hashes.Attached), cancellation);
+            await Execute(CommandOfOwner("erase-link"), it => new OriginalLinkErased(it.Hashes.Attached), cancellation);
         }
     }
 
@@ -84,32 +84,21 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var (content, texts) = UpdateTexts.ToHashesAndTexts(
-            new UpdateContent([new("nb", ErasedTexts.Untitled, Body: "")], Topics: [], Tags: [], Networks: [])
-        );
-        var identity = externalId is null ? null : StoredTextFactory.ToSalted(externalId);
         var context = await lookup.LoadPublisherContext(owner, [owner], networks: [], cancellation);
         if (context.NonCentres.Contains(owner))
         {
             return;
         }
 
-        UpdateDrafted drafted = new(owner, content, FirstPublished: null, Clock.Now())
-        {
-            Imported = source is { } id ? new(id, LinkHash: null, content.Texts[0]) : null,
-            OfMember = context.IsOwnedByMember ? true : null,
-        };
-        ImmutableArray<UpdateEvent> events =
-        [
-            drafted,
-            .. Update.RecordExternalIdIfGiven(identity?.Hash).Events,
-            ending,
-        ];
-        texts = reason is null ? texts : texts.Add(reason);
-
+        var identity = externalId is null ? null : StoredTextFactory.ToSalted(externalId);
+        RemovedPost post = new(owner, context.IsOwnedByMember, source, identity, ending, reason);
         Command command = new(by, $"{Id}:keep-removed", Fingerprint: "");
-        var extras = AppendExtras.SkipIfNoEvents with { Texts = identity is null ? texts : texts.Add(identity) };
-        var outcome = await Record(command, it => it.State == UpdateState.Unknown ? events : [], extras, cancellation);
+        var outcome = await Execute(
+            command,
+            it => post.CreatePlaceholder(it, Clock.Now()),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
+        );
         if (!outcome.Succeeded)
         {
             // Another call is recording the same, and the post must not be published meanwhile.

@@ -1,5 +1,7 @@
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Files;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
@@ -11,30 +13,61 @@ namespace NetworkBackend.Updates;
 /// <param name="Context">Facts from other grains.</param>
 internal sealed record RevisionDecision(Update UpdateWhenPrepared, MergedContent Content, UpdateContext Context)
 {
+    /// <summary>The recorded reason for erasing replaced files, for readers and staff.</summary>
+    public static StoredText FileReplacedReason { get; } =
+        StoredTextFactory.FromBody("Fila er erstattet av en ny versjon.");
+
     /// <summary>Null unless the change comes from a mirror or an import.</summary>
     public PostRevision? MirrorOrImportRevision { get; init; }
 
     /// <summary>The files to erase; null to keep earlier ones.</summary>
     public ReplacedFiles? FilesToErase { get; init; }
 
+    /// <summary>A mirror sends every post again and again, so a plain change that changes nothing is not remembered.</summary>
+    public CommandOptions Options =>
+        MirrorOrImportRevision is not null && FilesToErase is null
+            ? CommandOptions.SkipsEmptyCommand
+            : CommandOptions.None;
+
     /// <summary>
     /// Refuses with <see cref="UpdateRefusals.WrittenMeanwhile"/> if the change must be prepared again.
     /// </summary>
     public Decision<UpdateEvent> Decide(Update update, UpdateViewer viewer, DateTimeOffset now)
     {
-        if (MirrorOrImportRevision is null)
+        var revision = MirrorOrImportRevision is { } post
+            ? ReviseFromPost(update, viewer, post, now)
+            : Revise(update, viewer, now);
+        return WithReplacedFilesErased(revision.Storing(Content.TextsToStore));
+    }
+
+    private Decision<UpdateEvent> WithReplacedFilesErased(Decision<UpdateEvent> decision)
+    {
+        if (FilesToErase is not { Attachments: var replaced })
         {
-            return Revise(update, viewer, now);
+            return decision;
         }
 
+        return decision
+            .Storing(FileReplacedReason)
+            .Erasing(replaced.AttachmentHashes)
+            .Writing(FileTables.EraseUnusedFilesStatements(replaced.Files, FilesToErase.Update));
+    }
+
+    private Decision<UpdateEvent> ReviseFromPost(
+        Update update,
+        UpdateViewer viewer,
+        PostRevision post,
+        DateTimeOffset now
+    )
+    {
         // The change was worked out from the earlier state, and staff may have taken the update over since.
-        if (MirrorOrImportRevision.History.IsOutdatedBy(update) || update.WriteCount != UpdateWhenPrepared.WriteCount)
+        if (post.History.IsOutdatedBy(update) || update.WriteCount != UpdateWhenPrepared.WriteCount)
         {
             return UpdateRefusals.WrittenMeanwhile;
         }
 
         return update
-            .ReviseFromPost(viewer, MirrorOrImportRevision.WriterTakeoverEvent, it => Revise(it, viewer, now), now)
+            .ReviseFromPost(viewer, post.WriterTakeoverEvent, it => Revise(it, viewer, now), now)
             .RefuseIfCentreClosed(Context.ClosedCentres, update.CentresJoiningWith);
     }
 
@@ -72,4 +105,4 @@ internal sealed record RevisionDecision(Update UpdateWhenPrepared, MergedContent
 /// <summary>The files that only earlier versions of an update have.</summary>
 /// <param name="Attachments">The files and their names.</param>
 /// <param name="SearchedWritingCount">The number of writings that were searched for them.</param>
-internal sealed record ReplacedFiles(ReplacedAttachments Attachments, int SearchedWritingCount);
+internal sealed record ReplacedFiles(UpdateId Update, ReplacedAttachments Attachments, int SearchedWritingCount);

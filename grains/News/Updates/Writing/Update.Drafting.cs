@@ -27,7 +27,7 @@ internal sealed partial record Update
     /// </remarks>
     /// <param name="hashes">The draft's content as the event holds it.</param>
     /// <param name="source">The minutes that the text was copied from; null for none.</param>
-    /// <param name="externalIdHash">The hash of a mirrored post's id; null for other updates.</param>
+    /// <param name="externalId">The salted id of a mirrored post; null for other updates.</param>
     public Decision<UpdateEvent> Draft(
         UpdateViewer viewer,
         UpdateDraft draft,
@@ -35,7 +35,7 @@ internal sealed partial record Update
         UpdateContext context,
         DateTimeOffset now,
         Provenance? source = null,
-        string? externalIdHash = null
+        StoredText? externalId = null
     )
     {
         var refusal = CheckIdIsUnused(viewer)
@@ -57,11 +57,13 @@ internal sealed partial record Update
             drafted,
             .. InvitationEvents(draft.Invite, draft.InviteMembers),
             .. RequestedPublicationEvents(draft, drafted),
-            .. RecordExternalIdIfGiven(externalIdHash).Events,
+            .. RecordExternalIdIfGiven(externalId?.Hash).Events,
         ];
 
+        var decision = Decision.Of(events).Storing(context.DraftTexts).Storing(externalId);
+
         // Only an editor of a picture's owner may change its alternative text, and the text must be within its limit.
-        var decision = context.AltTextChanges.ValidateAndAddToDecision<UpdateEvent>(events, now);
+        decision = context.AltTextChanges.ValidateAndAddToDecision(decision, now);
 
         // Neither the owner nor an invited centre may have closed down.
         return decision.RefuseIfCentreClosed(context.ClosedCentres, CentresJoiningWith);

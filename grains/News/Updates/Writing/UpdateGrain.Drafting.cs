@@ -1,6 +1,5 @@
 using NetworkBackend.Centres;
 using NetworkBackend.Minutes;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
@@ -18,7 +17,9 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
     {
         var reader = command.By.MayReadActivities() ? command.By : Caller.Public;
         var quoted = draft.Source is { } source
-            ? await GrainFactory.Minutes(source.Activity).GetPartForQuoting(reader, source.Part, source.Version, cancellation)
+            ? await GrainFactory
+                .Minutes(source.Activity)
+                .GetPartForQuoting(reader, source.Part, source.Version, cancellation)
             : null;
         if (quoted?.Refusal is { } refusal)
         {
@@ -37,7 +38,7 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
         // A refusal goes through the journal, which answers a repeated command although the original is gone.
         return filled.Succeeded
             ? await CreateDraft(command, filled.Value, quoted?.Value?.Source, cancellation)
-            : await RecordAndView(command, (_, _) => filled.Refusal, AppendExtras.None, cancellation);
+            : await Execute(command, (_, _) => filled.Refusal, cancellation);
     }
 
     public async Task<Outcome<UpdateView>> CreateDraftFromMinutes(
@@ -48,7 +49,7 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
         CancellationToken cancellation
     )
     {
-        DeactivateSoonIfUnknown();
+        await Read(cancellation);
         var activity = await GrainFactory.Activity(source.Activity).Get(command.By, cancellation);
         var open = await GrainFactory.NetworkQueries.ListOpenForNews(owner, cancellation);
         UpdateContent content = new(
@@ -92,23 +93,21 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
     }
 
     public Task<Outcome<UpdateView>> DeleteDraft(Command command, CancellationToken cancellation) =>
-        RecordAndView(command, (it, viewer) => it.Delete(viewer, Clock.Now()), AppendExtras.None, cancellation);
+        Execute(command, (it, viewer) => it.Delete(viewer, Clock.Now()), cancellation);
 
     public Task<Outcome<UpdateView>> RestoreDraft(Command command, CancellationToken cancellation) =>
-        RecordAndView(command, (it, viewer) => it.Restore(viewer), AppendExtras.None, cancellation);
+        Execute(command, (it, viewer) => it.Restore(viewer), cancellation);
 
     public async Task<Outcome<DeletedUpdate>> GetDeleted(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        DeactivateSoonIfUnknown();
-        var durable = Journal.LastCommit;
-        if (durable.State.CheckCanReadDeletedDraft(by) is { } refusal)
+        var current = await Read(cancellation);
+        if (current.State.CheckCanReadDeletedDraft(by) is { } refusal)
         {
             return refusal;
         }
 
-        var view = await history.LoadViewForCaller(Id, durable, by, cancellation);
-        return new DeletedUpdate(view, durable.State.EraseAt!.Value);
+        var view = await LoadView(current, by, cancellation);
+        return new DeletedUpdate(view, current.State.EraseAt!.Value);
     }
 
     private async Task<Outcome<UpdateView>> CreateDraft(
@@ -125,17 +124,13 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
         draft = draft with { Content = draft.Content with { Files = files } };
         var context = await lookup.LoadContext(command.By, draft, cancellation);
         var (hashes, texts) = UpdateTexts.ToHashesAndTexts(draft.Content);
-        var extras = AppendExtras.None with
-        {
-            Texts = externalId is null ? texts : texts.Add(externalId),
-            IsLikelyFirstAppend = true,
-        };
+        context = context with { DraftTexts = texts };
 
-        var outcome = await RecordAndView(
+        var outcome = await Execute(
             command,
-            (update, viewer) => update.Draft(viewer, draft, hashes, context, Clock.Now(), source, externalId?.Hash),
-            extras,
-            cancellation
+            (update, viewer) => update.Draft(viewer, draft, hashes, context, Clock.Now(), source, externalId),
+            cancellation,
+            CommandOptions.IsLikelyFirstAppend
         );
         await context.AltTextChanges.InvalidateCachesIfSaved(outcome.Succeeded);
         if (outcome is { Replayed: false, Value.State: UpdateState.Published })
@@ -180,43 +175,24 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
             return refusal;
         }
 
-        var ownContent = draft.Content;
         var original = found.Value!.Content;
         var open = await GrainFactory.NetworkQueries.ListOpenForNews(draft.Owner, cancellation);
         var deleted = await lookup.MissingPictures(draft.Owner, original.Pictures.Select(it => it.Id), cancellation);
-        var pictures = ownContent.Pictures.IsEmpty
-            ? original.Pictures.ExceptBy(deleted, it => it.Id)
-            : ownContent.Pictures;
         var files = await lookup.FindFiles(draft.Owner, [.. original.Files.Select(it => it.Id)], cancellation);
-        var content = original.WithPictures(pictures) with
+        var usable = original.WithPictures(original.Pictures.ExceptBy(deleted, it => it.Id)) with
         {
-            Texts = ownContent.Texts.IsEmpty ? original.Texts : ownContent.Texts,
-            Topics = ownContent.Topics.IsEmpty ? original.Topics : ownContent.Topics,
-            Tags = ownContent.Tags.IsEmpty ? original.Tags : ownContent.Tags,
-            Networks = ownContent.Networks.IsEmpty ? [.. original.Networks.Intersect(open)] : ownContent.Networks,
-            Audience = ownContent.Audience == Audience.Public ? original.Audience : ownContent.Audience,
-            Byline = ownContent.Byline ?? original.Byline,
-            Media = ownContent.Media.IsEmpty ? original.Media : ownContent.Media,
-            OriginalUrl = ownContent.OriginalUrl,
-            OriginalDate = ownContent.OriginalDate,
-            Material = ownContent.Material ?? original.Material,
+            Networks = [.. original.Networks.Intersect(open)],
+            Files = files,
         };
-        return draft with
-        {
-            Content = content,
-            Files = draft.Files.IsEmpty ? [.. files.Select(it => it.Id)] : draft.Files,
-        };
+        return CopiedDraft.FillFrom(usable, draft);
     }
 
     private async Task EraseDeletedDraft(Update update, CancellationToken cancellation)
     {
-        var storedText = StoredTextFactory.FromBody(NotRestored);
-        var extras = AppendExtras.None with { Texts = [storedText] };
         Command command = new(update.SystemEditor, $"{Id}@{update.EraseAt:O}", "") { IsExpiry = true };
-        var outcome = await RecordAndView(
+        var outcome = await Execute(
             command,
-            (it, _) => it.WithdrawForErasureWhenDue(NotRestored, storedText.Hash, Clock.Now()),
-            extras,
+            (it, _) => it.WithdrawForErasureWhenDue(NotRestored, Clock.Now()),
             cancellation
         );
         if (outcome is { Succeeded: true, Value.State: UpdateState.Withdrawn })

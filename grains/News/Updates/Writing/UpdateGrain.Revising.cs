@@ -1,16 +1,12 @@
 using NetworkBackend.Centres;
 using NetworkBackend.Files;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
 /// <summary>Changes of an update's content, and its revisions.</summary>
 internal sealed partial class UpdateGrain : IUpdateRevising
 {
-    /// <summary>The recorded reason, for readers and staff.</summary>
-    private static readonly StoredText fileReplaced = StoredTextFactory.FromBody("Fila er erstattet av en ny versjon.");
-
     public Task<Outcome<UpdateView>> Revise(Command command, UpdateChange change, CancellationToken cancellation) =>
         OptimisticWrite.RetryWhileOutdated(() => TryRevise(command, change, post: null, cancellation));
 
@@ -21,34 +17,30 @@ internal sealed partial class UpdateGrain : IUpdateRevising
         CancellationToken cancellation
     )
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        if (CheckVisible(await LoadViewer(by, cancellation)) is { } refusal)
+        var visible = await ReadIfVisible(by, cancellation);
+        if (!visible.Succeeded)
         {
-            return refusal;
+            return visible.Refusal;
         }
 
-        var lastHidden = Committed.OldestRevisionReadableBy(by) - 1;
-        return Committed.HidesTextsFrom(by)
+        var update = visible.Value.State;
+        var lastHidden = update.OldestRevisionReadableBy(by) - 1;
+        return update.HidesTextsFrom(by)
             ? ImmutableArray<RevisionSummary>.Empty
             : await history.ListRevisions(by, Math.Max(after, lastHidden), limit, cancellation);
     }
 
     public async Task<Outcome<UpdateRevision>> GetRevision(Caller by, int number, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        if (CheckVisible(await LoadViewer(by, cancellation)) is { } refusal)
+        var visible = await ReadIfVisible(by, cancellation);
+        if (!visible.Succeeded)
         {
-            return refusal;
+            return visible.Refusal;
         }
 
-        if (!Committed.IsRevisionVisibleTo(by, number))
-        {
-            return UpdateRefusals.NoRevision;
-        }
-
-        return await history.FindRevision(by, number, cancellation) is { } revision
-            ? revision
-            : UpdateRefusals.NoRevision;
+        var mayRead = visible.Value.State.IsRevisionVisibleTo(by, number);
+        var revision = mayRead ? await history.FindRevision(by, number, cancellation) : null;
+        return revision is null ? UpdateRefusals.NoRevision : revision;
     }
 
     private async Task<WriteAttempt<UpdateView>> TryRevise(
@@ -61,12 +53,14 @@ internal sealed partial class UpdateGrain : IUpdateRevising
         var revision = await PrepareRevision(command.By, change, post, cancellation);
         var outcome = change.ErasesEarlier
             ? await EraseEarlier(command, revision, number: null, cancellation)
-            : await RecordAndView(command, Decide, AppendExtrasFor(revision), cancellation);
+            : await Execute(
+                command,
+                (it, viewer) => revision.Decide(it, viewer, Clock.Now()),
+                cancellation,
+                revision.Options
+            );
         await revision.Context.AltTextChanges.InvalidateCachesIfSaved(outcome.Succeeded);
         return outcome.ToAttemptOutdatedOnConflict(UpdateRefusals.WrittenMeanwhile);
-
-        Decision<UpdateEvent> Decide(Update update, UpdateViewer viewer) =>
-            revision.Decide(update, viewer, Clock.Now());
     }
 
     private async Task<RevisionDecision> PrepareRevision(
@@ -95,7 +89,7 @@ internal sealed partial class UpdateGrain : IUpdateRevising
         );
         var centres = mayPublish ? invited.Add(before.Owner) : invited;
         var replaced = erasesOnlyFiles
-            ? await history.FilesReplacedBy(content.ApplyChangeToHashes(before.Hashes), fileReplaced.Hash, cancellation)
+            ? await history.FilesReplacedBy(Id, content.ApplyChangeToHashes(before.Hashes), cancellation)
             : null;
         context = context with
         {
@@ -103,27 +97,6 @@ internal sealed partial class UpdateGrain : IUpdateRevising
             AltTextChanges = await AltTextChange.Prepare(GrainFactory, by, altTexts, cancellation),
         };
         return new(before, content, context) { MirrorOrImportRevision = post, FilesToErase = replaced };
-    }
-
-    private AppendExtras AppendExtrasFor(RevisionDecision revision)
-    {
-        var texts = revision.Content.TextsToStore;
-        if (revision.FilesToErase?.Attachments is not { } replaced)
-        {
-            return AppendExtras.None with
-            {
-                Texts = texts,
-                SkipsEmptyCommand = revision.MirrorOrImportRevision is not null,
-            };
-        }
-
-        return new(
-            texts.Add(fileReplaced),
-            [
-                ErasedTexts.EraseStatement(Journal.Stream, replaced.AttachmentHashes),
-                .. FileTables.EraseUnusedFilesStatements(replaced.Files, Id),
-            ]
-        );
     }
 
     /// <summary>A conflict that is ambiguous stays in the change, to be refused once the caller is checked.</summary>

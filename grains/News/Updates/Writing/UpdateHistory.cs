@@ -144,7 +144,11 @@ internal sealed class UpdateHistory(
             }
         }
 
-        RedactionContext context = new([.. texts.Distinct()], writings);
+        ImmutableArray<TextHash> requested = [.. texts.Distinct()];
+        RedactionContext context = new(requested, writings)
+        {
+            OriginsToErase = journal.LastCommit.State.OriginHashesErasedWith(requested),
+        };
         if (keepsLanguage)
         {
             return context;
@@ -166,11 +170,7 @@ internal sealed class UpdateHistory(
     /// The files that the update ever had, with their names, except those of a content; and the number of edits.
     /// Without erased ones.
     /// </summary>
-    public async Task<ReplacedFiles> FilesReplacedBy(
-        ContentHashes current,
-        string reasonHash,
-        CancellationToken cancellation
-    )
+    public async Task<ReplacedFiles> FilesReplacedBy(UpdateId id, ContentHashes current, CancellationToken cancellation)
     {
         HashSet<string> attached = [];
         HashSet<FileId> files = [];
@@ -184,19 +184,45 @@ internal sealed class UpdateHistory(
 
         attached.RemoveWhere(it => it == current.Attached || journal.LastCommit.State.IsRedacted(it));
         files.ExceptWith(current.AllFiles.Concat(journal.LastCommit.State.Redactions.SelectMany(it => it.Files ?? [])));
-        return new(new ReplacedAttachments([.. attached], [.. files], reasonHash), writings);
+        ReplacedAttachments replaced = new([.. attached], [.. files], RevisionDecision.FileReplacedReason.Hash);
+        return new(id, replaced, writings);
     }
 
-    /// <summary>The differences between a text and the current one, by language.</summary>
-    /// <param name="writing">The number of the text.</param>
-    /// <param name="cancellation">Stops reading.</param>
-    public async Task<ImmutableArray<TextChange>> TextChangesSinceWriting(
-        int writing,
+    /// <summary>What has changed since a centre accepted or said no; null for nothing.</summary>
+    public async Task<ChangesSinceAnswer?> FindChangesSinceAnswer(
+        Update update,
+        OrganisationId centre,
         CancellationToken cancellation
-    ) => UpdateTexts.DiffByLanguage(await ContentOfWriting(writing, cancellation), await CurrentContent(cancellation));
+    )
+    {
+        var accepted = update.OutdatedConsents.FirstOrDefault(it => it.Centre == centre);
+        var writing = accepted?.Writing ?? await FindWritingDeclinedBy(centre, cancellation);
+        if (writing is not { } answered || (accepted is null && answered >= update.LastChangeNumber))
+        {
+            return null;
+        }
+
+        var earlier = await ContentOfWriting(answered, cancellation);
+        var changes = UpdateTexts.DiffByLanguage(earlier, await CurrentContent(cancellation));
+        return new(earlier, changes, WasAccepted: accepted is not null);
+    }
+
+    /// <summary>The number of the text that the update had at a version; null without a version.</summary>
+    public async Task<int?> WritingNumberAt(long? version, CancellationToken cancellation)
+    {
+        if (version is null)
+        {
+            return null;
+        }
+
+        var current = journal.LastCommit;
+        var update =
+            version >= current.Version ? current.State : await journal.ReadStateAtVersion(version.Value, cancellation);
+        return update.WriteCount;
+    }
 
     /// <summary>The writing that a centre last declined or withdrew from; null unless it is being asked again.</summary>
-    public async Task<int?> FindWritingDeclinedBy(OrganisationId centre, CancellationToken cancellation)
+    private async Task<int?> FindWritingDeclinedBy(OrganisationId centre, CancellationToken cancellation)
     {
         var current = journal.LastCommit.State;
         if (current.WriteCount == 1 || current.CoPublisherConsents.ConsentOf(centre) != ConsentState.Invited)
@@ -313,9 +339,6 @@ internal sealed class UpdateHistory(
             texts.EvictFromCache(redaction.Hashes.Except(shown));
         }
     }
-
-    /// <summary>Removes erased texts from the cache.</summary>
-    public void EvictTexts(IEnumerable<string> hashes) => texts.EvictFromCache(hashes);
 
     /// <summary>The changes after a version, for callers with an outdated one; the latest if there are many.</summary>
     public async Task<ImmutableArray<ChangeSince>> ChangesSince(long version, CancellationToken cancellation)

@@ -102,7 +102,7 @@ public class ChangingWithAnUpdate
                 "Left networks/knutepunkt",
                 "Left topics/hope",
             ],
-            Of(Accepted, Accepted.After(Accepted.Withdraw(Editor(Kbt), "Feil", "hash", Noon)))
+            Of(Accepted, Accepted.After(Accepted.Withdraw(Editor(Kbt), "Feil", Noon)))
         );
 
     [Fact]

@@ -94,7 +94,7 @@ public class AStory
     {
         Accept("bikuben");
         Do(_update.Answer(Editor(new("bikuben")), new("bikuben"), ConsentAnswer.Withdraw));
-        Do(_update.Withdraw(Editor(Kbt), "Feil", "hash", Noon));
+        Do(_update.Withdraw(Editor(Kbt), "Feil", Noon));
         Assert.Empty(Showing());
         Assert.All(_feeds.Values, it => Assert.False(it.Known!.IsPresent));
         Assert.Equal(UpdateRefusals.Withdrawn, _update.CheckVisible(As("public")));

@@ -96,7 +96,7 @@ public class AcceptingNewContent
     public void an_automatic_change_of_an_announcement_keeps_acceptances_and_notifies_nobody()
     {
         var followed = Accepted
-            .After(Accepted.Read(Editor(Kbt), Kbt))
+            .After(Accepted.MarkNoticesAsRead(Editor(Kbt), Kbt))
             .Written("Nytt sted.", UpdateChangeKind.Automatic);
         Assert.Equal([Varres], followed.AcceptedCentres);
         Assert.Empty(followed.OutdatedConsents);
@@ -126,22 +126,22 @@ public class AcceptingNewContent
     {
         var answered = Published.Answered(ConsentAnswer.Decline);
         Assert.Equal([Kbt], answered.CentresWithUnreadChanges.ToArray());
-        Assert.Equal(UpdateRefusals.NotYourCentre, answered.Read(Editor(Varres), Kbt).Refusal);
+        Assert.Equal(UpdateRefusals.NotYourCentre, answered.MarkNoticesAsRead(Editor(Varres), Kbt).Refusal);
 
-        var read = answered.After(answered.Read(Editor(Kbt), Kbt));
+        var read = answered.After(answered.MarkNoticesAsRead(Editor(Kbt), Kbt));
 
         Assert.Empty(read.CentresWithUnreadChanges);
-        Assert.Equal("so", OutcomeCode(read.Read(Editor(Kbt), Kbt)));
+        Assert.Equal("so", OutcomeCode(read.MarkNoticesAsRead(Editor(Kbt), Kbt)));
     }
 
     [Fact]
     public void a_correction_is_unread_for_co_publishers_until_marked_as_read()
     {
         var corrected = Accepted
-            .After(Accepted.Read(Editor(Kbt), Kbt))
+            .After(Accepted.MarkNoticesAsRead(Editor(Kbt), Kbt))
             .Written("Velkommen.", UpdateChangeKind.Correction);
         Assert.Equal([Varres], corrected.CentresWithUnreadChanges.ToArray());
-        var read = corrected.After(corrected.Read(Editor(Varres), Varres));
+        var read = corrected.After(corrected.MarkNoticesAsRead(Editor(Varres), Varres));
         Assert.Empty(read.CentresWithUnreadChanges);
         Assert.Equal(
             [Varres],
@@ -171,12 +171,12 @@ public class AcceptingNewContent
     [Fact]
     public void only_the_owner_can_revoke_an_invitation_and_only_before_an_answer()
     {
-        var taken = Inviting.After(Inviting.TakeBack(Editor(Kbt), Varres));
+        var taken = Inviting.After(Inviting.TakeBack(Editor(Kbt), Varres, Noon));
         Assert.Equal((UpdateState.Draft, 0), (taken.State, taken.CoPublisherConsents.Length));
-        Assert.Equal("so", OutcomeCode(taken.TakeBack(Editor(Kbt), Varres)));
-        Assert.Equal(UpdateRefusals.HasAnswered, Accepted.TakeBack(Editor(Kbt), Varres).Refusal);
-        Assert.Equal(UpdateRefusals.NotTheOwner, Published.TakeBack(Editor(Varres), Varres).Refusal);
-        Assert.Equal(UpdateState.Published, Published.After(Published.TakeBack(Editor(Kbt), Varres)).State);
+        Assert.Equal("so", OutcomeCode(taken.TakeBack(Editor(Kbt), Varres, Noon)));
+        Assert.Equal(UpdateRefusals.HasAnswered, Accepted.TakeBack(Editor(Kbt), Varres, Noon).Refusal);
+        Assert.Equal(UpdateRefusals.NotTheOwner, Published.TakeBack(Editor(Varres), Varres, Noon).Refusal);
+        Assert.Equal(UpdateState.Published, Published.After(Published.TakeBack(Editor(Kbt), Varres, Noon)).State);
     }
 }
 

@@ -105,7 +105,7 @@ public class ComparingWithTheOriginal
     [Fact]
     public void a_withdrawal_by_staff_ends_the_comparison_for_good()
     {
-        var withdrawn = hidden.After(hidden.CorrectWithdrawalReason(Editor(Kbt), "Samme grunn", hidden.ReasonHash!));
+        var withdrawn = hidden.After(hidden.Withdraw(Editor(Kbt), Update.ComparisonReason.Body, Noon));
 
         Assert.True(withdrawn.IsPermanentlyWithdrawn);
         Assert.Empty(withdrawn.EndComparison(Editor(Kbt), 1, Noon).Events);

@@ -58,14 +58,12 @@ public class DeletingADraft
     public void a_deleted_draft_is_discarded_after_thirty_days_unless_restored()
     {
         Assert.Equal(Noon.AddDays(30), deletedDraft.NextDeadline);
-        Assert.Equal("so", OutcomeCode(deletedDraft.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(29))));
-        Assert.Equal("yes", OutcomeCode(deletedDraft.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30))));
+        Assert.Equal("so", OutcomeCode(deletedDraft.WithdrawForErasureWhenDue("r", Noon.AddDays(29))));
+        Assert.Equal("yes", OutcomeCode(deletedDraft.WithdrawForErasureWhenDue("r", Noon.AddDays(30))));
         Assert.Equal(
             "so",
             OutcomeCode(
-                deletedDraft
-                    .After(deletedDraft.Restore(Editor(Kbt)))
-                    .WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30))
+                deletedDraft.After(deletedDraft.Restore(Editor(Kbt))).WithdrawForErasureWhenDue("r", Noon.AddDays(30))
             )
         );
     }
@@ -73,11 +71,11 @@ public class DeletingADraft
     [Fact]
     public void a_discarded_draft_stays_due_until_its_texts_are_erased()
     {
-        var withdrawn = deletedDraft.After(deletedDraft.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30)));
+        var withdrawn = deletedDraft.After(deletedDraft.WithdrawForErasureWhenDue("r", Noon.AddDays(30)));
         Assert.Equal((UpdateState.Withdrawn, Noon.AddDays(30)), (withdrawn.State, withdrawn.NextDeadline));
 
         var erased = withdrawn.After(
-            withdrawn.Redact(Editor(Kbt), new(1, [], "r"), withdrawn.Hashes.Texts, "hash", Noon.AddDays(30))
+            withdrawn.Redact(Editor(Kbt), new(1, [], "r"), withdrawn.Hashes.Texts, Noon.AddDays(30))
         );
         Assert.Null(erased.NextDeadline);
     }

@@ -39,14 +39,10 @@ internal static class Example
     public static readonly Update Accepted = Published.After(
         Published.Answer(Editor(Varres), Varres, ConsentAnswer.Accept)
     );
-    public static readonly Update Withdrawn = Published.After(
-        Published.Withdraw(Editor(Kbt), "Feil dato", "hash", Noon)
-    );
+    public static readonly Update Withdrawn = Published.After(Published.Withdraw(Editor(Kbt), "Feil", Noon));
 
     /// <summary>Withdrawn before it ever came out.</summary>
-    public static readonly Update Dropped = Inviting.After(
-        Inviting.Withdraw(Editor(Kbt), "Ble ikke noe av", "hash", Noon)
-    );
+    public static readonly Update Dropped = Inviting.After(Inviting.Withdraw(Editor(Kbt), "Feil", Noon));
 
     public static Caller Reader(OrganisationId organisation) => TestCaller.Reader(organisation);
 
@@ -95,7 +91,12 @@ internal static class Example
         update.Answer(
             who,
             new InvitationAnswer(centre, answer),
-            new ConsentContext(read, comment, AnsweringCentreIfClosedDown: [])
+            new ConsentContext(
+                read,
+                comment is null ? null : new(Hash: comment, "", "", comment),
+                AnsweringCentreIfClosedDown: []
+            ),
+            Noon
         );
 
     public static Decision<UpdateEvent> Redact(
@@ -103,9 +104,8 @@ internal static class Example
         Caller by,
         RedactionRequest redaction,
         ImmutableArray<TextHash> texts,
-        string reasonHash,
         DateTimeOffset now
-    ) => update.Redact(by, redaction, new RedactionContext(texts, update.WriteCount), reasonHash, now);
+    ) => update.Redact(by, redaction, new RedactionContext(texts, update.WriteCount), now);
 
     /// <summary>The update in a state, by its name in a table.</summary>
     public static Update In(string state) =>

@@ -78,7 +78,7 @@ public class FollowingASource
     {
         var withdrawn = published.With(new UpdateWithdrawn("reason", now));
         Assert.Same(withdrawn, Follow(withdrawn, cancellation));
-        Assert.Empty(new AnnouncementDecision(cancellation, [], now).TextsToStore(withdrawn));
+        Assert.Empty(new AnnouncementDecision(cancellation, [], now).Decide(withdrawn).Texts);
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public class FollowingASource
     [Theory, InlineData(1), InlineData(2), InlineData(3)]
     public void an_announcement_left_half_created_by_an_earlier_release_is_completed(int steps)
     {
-        var events = new AnnouncementDecision(invitation, [], now).Decide(Update.None);
+        var events = new AnnouncementDecision(invitation, [], now).Decide(Update.None).Events;
         var completed = Follow(Update.None.With(events[..steps]), invitation);
         Assert.Equal(
             (UpdateState.Published, ConsentState.Accepted),
@@ -127,8 +127,8 @@ public class FollowingASource
     private static Update Follow(Update update, Announcement wantedAnnouncement)
     {
         AnnouncementDecision decision = new(wantedAnnouncement, [HashOf(invitation)], now);
-        var after = update.With(decision.Decide(update));
-        Assert.Empty(decision.Decide(after));
+        var after = update.With(decision.Decide(update).Events);
+        Assert.Empty(decision.Decide(after).Events);
         return after;
     }
 }

@@ -108,7 +108,7 @@ public class ImportingAnUpdate
     [Fact]
     public void a_withdrawn_import_is_never_imported_again()
     {
-        var withdrawn = imported.After(imported.Withdraw(Editor(Kbt), "Feil", "hash", Noon));
+        var withdrawn = imported.After(imported.Withdraw(Editor(Kbt), "Feil", Noon));
         Assert.Empty(Import(withdrawn, first).Events);
         Assert.Empty(Import(withdrawn, second).Events);
     }
@@ -117,7 +117,7 @@ public class ImportingAnUpdate
     public void a_text_that_was_erased_without_the_excerpt_mark_does_not_return_with_it()
     {
         var corrected = imported.After(Import(imported, second));
-        var erased = corrected.After(corrected.Redact(Editor(Kbt), new(1, [], "navn"), first.Texts, "hash", Noon));
+        var erased = corrected.After(corrected.Redact(Editor(Kbt), new(1, [], "navn"), first.Texts, Noon));
         UpdateText excerpt = new("nb", "Kafé", "Vi har åpent. […]");
         var marked = HashesOf(Written.Content with { Texts = [excerpt] });
         var news = News() with { Text = excerpt };

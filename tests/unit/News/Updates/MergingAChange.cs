@@ -117,7 +117,7 @@ public class MergingAChange
         var edited = before.With(new UpdateEdited(hashes with { Topics = [] }));
         RevisionDecision revision = new(before, Merge(changes["tags"]), NothingMissing)
         {
-            FilesToErase = new(new(["names"], [new("fil-old")], "reason"), before.WriteCount),
+            FilesToErase = new(new("upd-aaaaaaaa"), new(["names"], [new("fil-old")], "reason"), before.WriteCount),
         };
 
         Assert.IsType<TextsRedacted>(revision.Decide(before, Editor(Kbt), Noon).Events[^1]);

@@ -1,4 +1,5 @@
 using NetworkBackend.Feeds;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Updates.Example;
 
@@ -86,27 +87,24 @@ public class WithdrawingAnUpdate
     [InlineData("inviting")]
     [InlineData("published")]
     public void a_draft_or_published_update_can_be_withdrawn(string state) =>
-        Assert.Equal(
-            UpdateState.Withdrawn,
-            In(state).After(In(state).Withdraw(Editor(Kbt), "Feil", "hash", Noon)).State
-        );
+        Assert.Equal(UpdateState.Withdrawn, In(state).After(In(state).Withdraw(Editor(Kbt), "Feil", Noon)).State);
 
     [Fact]
     public void a_withdrawn_update_is_in_no_feed() => Assert.Empty(Withdrawn.Feeds);
 
     [Fact]
     public void a_withdrawn_update_keeps_its_publication_time_and_the_reason_hash() =>
-        Assert.Equal((Noon, "hash"), (Withdrawn.Published, Withdrawn.ReasonHash));
+        Assert.Equal((Noon, StoredTextFactory.FromBody("Feil").Hash), (Withdrawn.Published, Withdrawn.ReasonHash));
 
     [Fact]
     public void withdrawing_twice_changes_nothing() =>
-        Assert.Equal("so", OutcomeCode(Withdrawn.Withdraw(Editor(Kbt), "Feil", "hash", Noon.AddDays(1))));
+        Assert.Equal("so", OutcomeCode(Withdrawn.Withdraw(Editor(Kbt), "Feil", Noon.AddDays(1))));
 
     [Theory]
     [InlineData("")]
     [InlineData("  \n")]
     public void withdrawing_without_a_reason_is_refused(string reason) =>
-        Assert.Equal(UpdateRefusals.NoReason, Published.Withdraw(Editor(Kbt), reason, "hash", Noon).Refusal);
+        Assert.Equal(UpdateRefusals.NoReason, Published.Withdraw(Editor(Kbt), reason, Noon).Refusal);
 
     [Fact]
     public void the_public_sees_a_tombstone_for_a_withdrawn_update() =>

@@ -21,68 +21,59 @@ public class RedactingAText
     [InlineData("public", "update.not_owner")]
     [InlineData("operator", "yes")]
     public void only_the_owner_or_operator_can_redact_a_text(string caller, string word) =>
-        Assert.Equal(word, OutcomeCode(revised.Redact(As(caller), new(1, [], "navn"), first, "hash", Noon)));
+        Assert.Equal(word, OutcomeCode(revised.Redact(As(caller), new(1, [], "navn"), first, Noon)));
 
     [Fact]
     public void redacting_without_a_reason_is_refused() =>
-        Assert.Equal(
-            "update.no_reason",
-            OutcomeCode(revised.Redact(Editor(Kbt), new(1, [], " "), first, "hash", Noon))
-        );
+        Assert.Equal("update.no_reason", OutcomeCode(revised.Redact(Editor(Kbt), new(1, [], " "), first, Noon)));
 
     [Theory, InlineData(0), InlineData(3)]
     public void redacting_an_unknown_revision_is_refused(int revision) =>
         Assert.Equal(
             "update.no_revision",
-            OutcomeCode(revised.Redact(Editor(Kbt), new(revision, [], "navn"), first, "hash", Noon))
+            OutcomeCode(revised.Redact(Editor(Kbt), new(revision, [], "navn"), first, Noon))
         );
 
     [Fact]
     public void redacting_a_language_that_the_revision_lacks_is_refused() =>
-        Assert.Equal(
-            "update.no_such_text",
-            OutcomeCode(revised.Redact(Editor(Kbt), new(1, ["en"], "navn"), [], "hash", Noon))
-        );
+        Assert.Equal("update.no_such_text", OutcomeCode(revised.Redact(Editor(Kbt), new(1, ["en"], "navn"), [], Noon)));
 
     [Fact]
     public void redacting_twice_changes_nothing()
     {
-        var redacted = revised.After(revised.Redact(Editor(Kbt), new(1, [], "navn"), first, "hash", Noon));
-        Assert.Equal(
-            "so",
-            OutcomeCode(redacted.Redact(Editor(Kbt), new(1, [], "navn"), first, "hash", Noon.AddDays(1)))
-        );
+        var redacted = revised.After(revised.Redact(Editor(Kbt), new(1, [], "navn"), first, Noon));
+        Assert.Equal("so", OutcomeCode(redacted.Redact(Editor(Kbt), new(1, [], "navn"), first, Noon.AddDays(1))));
     }
 
     [Fact]
     public void redacting_an_earlier_text_that_is_still_current_is_refused() =>
         Assert.Equal(
             "update.text_still_stands",
-            OutcomeCode(revised.Redact(Editor(Kbt), new(1, [], "navn"), revised.Hashes.Texts, "hash", Noon))
+            OutcomeCode(revised.Redact(Editor(Kbt), new(1, [], "navn"), revised.Hashes.Texts, Noon))
         );
 
     [Fact]
     public void the_texts_of_a_withdrawn_update_can_be_redacted()
     {
-        var redacted = Withdrawn.After(Withdrawn.Redact(Editor(Kbt), new(1, [], "navn"), first, "hash", Noon));
+        var redacted = Withdrawn.After(Withdrawn.Redact(Editor(Kbt), new(1, [], "navn"), first, Noon));
         Assert.True(redacted.UnredactedTexts.IsEmpty);
     }
 
     [Fact]
     public void an_update_with_all_texts_redacted_is_in_no_feed() =>
-        Assert.Empty(Published.After(Published.Redact(Editor(Kbt), new(1, [], "navn"), first, "hash", Noon)).Feeds);
+        Assert.Empty(Published.After(Published.Redact(Editor(Kbt), new(1, [], "navn"), first, Noon)).Feeds);
 
     [Fact]
     public void a_redacted_draft_cannot_be_published()
     {
-        var redacted = Draft.After(Draft.Redact(Editor(Kbt), new(1, [], "navn"), Draft.Hashes.Texts, "hash", Noon));
+        var redacted = Draft.After(Draft.Redact(Editor(Kbt), new(1, [], "navn"), Draft.Hashes.Texts, Noon));
         Assert.Equal("update.no_text", OutcomeCode(redacted.Publish(Editor(Kbt), NothingMissing, Noon)));
     }
 
     [Fact]
     public void a_redacted_text_cannot_be_written_again()
     {
-        var redacted = revised.After(revised.Redact(Editor(Kbt), new(1, [], "navn"), first, "hash", Noon));
+        var redacted = revised.After(revised.Redact(Editor(Kbt), new(1, [], "navn"), first, Noon));
         Assert.Equal(
             "update.text_redacted",
             OutcomeCode(redacted.Revise(Editor(Kbt), NoChange with { Texts = Content.Texts }))

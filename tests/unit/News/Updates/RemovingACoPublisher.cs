@@ -27,7 +27,7 @@ public class RemovingACoPublisher
 
     [Fact]
     public void removing_twice_changes_nothing() =>
-        Assert.Equal("so", OutcomeCode(removed.RemoveCoPublisher(Editor(Kbt), Varres)));
+        Assert.Equal("so", OutcomeCode(removed.RemoveCoPublisher(Editor(Kbt), Varres, Noon)));
 
     [Fact]
     public void inviting_again_twice_changes_nothing() =>
@@ -36,7 +36,7 @@ public class RemovingACoPublisher
     [Fact]
     public void only_the_owner_removes_and_invites_again()
     {
-        Assert.Equal(UpdateRefusals.NotTheOwner, Accepted.RemoveCoPublisher(Editor(Varres), Varres).Refusal);
+        Assert.Equal(UpdateRefusals.NotTheOwner, Accepted.RemoveCoPublisher(Editor(Varres), Varres, Noon).Refusal);
         Assert.Equal(UpdateRefusals.NotTheOwner, removed.Reinvite(Editor(Varres), Varres, closed: []).Refusal);
     }
 
@@ -48,7 +48,7 @@ public class RemovingACoPublisher
     public void a_centre_without_an_invitation_is_not_invited_again() =>
         Assert.Equal(UpdateRefusals.NotAsked, removed.Reinvite(Editor(Kbt), Bikuben, closed: []).Refusal);
 
-    private static Update Remove(Update update) => update.After(update.RemoveCoPublisher(Editor(Kbt), Varres));
+    private static Update Remove(Update update) => update.After(update.RemoveCoPublisher(Editor(Kbt), Varres, Noon));
 
     private static Update Reinvite(Update update) => update.After(update.Reinvite(Editor(Kbt), Varres, closed: []));
 }

@@ -51,7 +51,7 @@ public class SchedulingAnUpdate
 
     [Fact]
     public void withdrawing_clears_the_scheduled_time() =>
-        Assert.Null(scheduled.After(scheduled.Withdraw(Editor(Kbt), "Feil", "hash", Noon)).PublishAt);
+        Assert.Null(scheduled.After(scheduled.Withdraw(Editor(Kbt), "Feil", Noon)).PublishAt);
 
     [Fact]
     public void publishing_by_hand_clears_the_scheduled_time() =>

@@ -250,7 +250,7 @@ public class WhoMayDoWhat
     public void withdrawing_an_update_follows_the_table_of_callers_and_states(
         string caller,
         params string[] expected
-    ) => Assert.Equal(expected, states.Select(it => OutcomeCode(In(it).Withdraw(As(caller), "Feil", "hash", Noon))));
+    ) => Assert.Equal(expected, states.Select(it => OutcomeCode(In(it).Withdraw(As(caller), "Feil", Noon))));
 
     [Theory]
     [InlineData(

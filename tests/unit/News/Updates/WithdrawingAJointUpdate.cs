@@ -12,8 +12,8 @@ public class WithdrawingAJointUpdate
         var withdrawn = Withdraw(Accepted);
         Assert.Equal(Varres, Assert.Single(withdrawn.CentresWithUnreadChanges));
 
-        var read = withdrawn.After(withdrawn.Read(Editor(Varres), Varres));
-        var corrected = read.After(read.CorrectWithdrawalReason(Editor(Kbt), "Feil bilde", "other"));
+        var read = withdrawn.After(withdrawn.MarkNoticesAsRead(Editor(Varres), Varres));
+        var corrected = read.After(read.Withdraw(Editor(Kbt), "Feil bilde", Noon));
 
         Assert.Empty(corrected.CentresWithUnreadChanges);
     }
@@ -49,7 +49,7 @@ public class WithdrawingAJointUpdate
     public void a_withdrawal_repeated_after_a_restore_gives_no_notice()
     {
         UpdateRemovals removals = new();
-        var lost = Accepted.Withdraw(Editor(Kbt), "Feil", "hash", Noon).Events;
+        var lost = Accepted.Withdraw(Editor(Kbt), "Feil", Noon).Events;
         var step = removals.RemovalsIn(new(Accepted, lost, Accepted.With(lost), Editor(Kbt), default)).Single();
         RemovalContext context = new("update/u:upd-aaaaaaaa", Noon);
 
@@ -60,5 +60,5 @@ public class WithdrawingAJointUpdate
     }
 
     private static Update Withdraw(Update update, string reason = "Feil") =>
-        update.After(update.Withdraw(Editor(Kbt), reason, "hash", Noon));
+        update.After(update.Withdraw(Editor(Kbt), reason, Noon));
 }
