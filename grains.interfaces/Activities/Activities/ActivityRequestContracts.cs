@@ -88,11 +88,11 @@ public sealed partial record ActivityCopyRequest(Moment Starts, Moment? Ends = n
 /// <summary>Changes to an activity. Null fields stay unchanged.</summary>
 /// <param name="Profile">Its description.</param>
 /// <param name="Time">
-/// When it takes place. Once that is public, it changes with <see cref="IActivityEditing.ChangeFormatScheduleOrCancel"/> instead.
+/// When it takes place. Once that is public, a change needs a <see cref="Shape"/> or an <see cref="ActivityEdit"/>.
 /// </param>
 /// <param name="Programme">All sessions; replaces the programme.</param>
 /// <param name="Organisers">Additional centres to invite as co-organisers.</param>
-/// <param name="Pools">Its seats. Capacity can only grow here; <see cref="IActivityEditing.ChangeFormatScheduleOrCancel"/> reduces it.</param>
+/// <param name="Pools">Its seats. Only with a <see cref="Shape"/> can they cost somebody a seat.</param>
 /// <param name="Rules">How seats are assigned from now on.</param>
 /// <param name="Meeting">The URL of the online meeting; an empty string removes it.</param>
 [GenerateSerializer, Immutable, Alias("activity-change")]
@@ -192,4 +192,11 @@ public sealed partial record ActivityChange(
     /// <summary>True to remove the reason for the last change, unless the same save gives another.</summary>
     [Id(13)]
     public bool RemovesReason { get; init; }
+
+    /// <summary>
+    /// The format, state and schedule, changed in the same decision. Its reason may be empty if no participant is
+    /// affected. Seats, place and link come from the edit: a place in the shape only says that staff confirm it.
+    /// </summary>
+    [Id(14)]
+    public ScheduleChange? Shape { get; init; }
 }

@@ -178,8 +178,8 @@ public sealed partial record ActivityView(
     public DateTimeOffset? LastPublicChange { get; init; }
 
     /// <summary>
-    /// The participants who are told: in the first answer to <see cref="IActivityEditing.EditWithFormatAndSchedule"/>, and in the
-    /// answer to a message.
+    /// The participants who are told: in the first answer to an edit with a <see cref="ActivityChange.Shape"/>, and in
+    /// the answer to a message.
     /// </summary>
     [Id(21)]
     public ImmutableArray<AffectedParticipant> Told { get; init; } = [];
@@ -199,6 +199,13 @@ public sealed partial record ActivityView(
     /// <summary>The days of a course that the caller can cancel singly. Filled with <see cref="Actions"/>.</summary>
     [Id(47)]
     public ImmutableArray<DateOnly> CancellableDays { get; init; } = [];
+
+    /// <summary>
+    /// The changes of format or schedule since it was published, oldest first. Only
+    /// <see cref="IActivityGrain.GetWithScheduleHistory"/> fills it.
+    /// </summary>
+    [Id(49)]
+    public ImmutableArray<PastScheduleChange> ScheduleHistory { get; init; } = [];
 
     /// <summary>What <see cref="Reason"/> explains; null if nothing has changed since publication, and in lists.</summary>
     [Id(48)]
@@ -261,11 +268,6 @@ public sealed partial record ShownSession(
 /// <param name="Reason">The reason; null if it was redacted.</param>
 [GenerateSerializer, Immutable, Alias("past-shape")]
 public sealed partial record PastScheduleChange(ActivityShape To, DateTimeOffset At, string? Reason);
-
-/// <summary>An activity with its history of format and schedule changes.</summary>
-/// <param name="Shapes">The changes since it was published, oldest first.</param>
-[GenerateSerializer, Immutable, Alias("activity-account")]
-public sealed partial record ActivityAccount(ActivityView Activity, ImmutableArray<PastScheduleChange> Shapes);
 
 /// <summary>The state of an activity, and the caller's relation to it.</summary>
 /// <param name="HasBegun">True from the start time on, unless it is postponed or cancelled.</param>

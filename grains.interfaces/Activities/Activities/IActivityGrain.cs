@@ -14,6 +14,7 @@ public interface IActivityGrain
         IActivityDays,
         IActivityEditing,
         IActivityReconciling,
+        IActivityFollowing,
         IActivityErasure,
         IActivityCoOrganising,
         IActivityAnnouncing,
@@ -34,9 +35,9 @@ public interface IActivityGrain
     [Alias("get-with-actions")]
     Task<Outcome<ActivityView>> GetWithActions(Caller by, CancellationToken cancellation);
 
-    /// <summary>Returns the activity with its history of format and schedule changes.</summary>
-    [Alias("get-with-format-and-schedule-history")]
-    Task<Outcome<ActivityAccount>> GetWithFormatAndScheduleHistory(Caller by, CancellationToken cancellation);
+    /// <summary>Returns the same as <see cref="Get"/>, with <see cref="ActivityView.ScheduleHistory"/>.</summary>
+    [Alias("get-with-schedule-history")]
+    Task<Outcome<ActivityView>> GetWithScheduleHistory(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Returns its state and the caller's relation to it, for its minutes and evaluation; <c>activity.not_found</c> if

@@ -35,12 +35,8 @@ internal sealed partial class ActivityGrain(
 
     public async Task<Outcome<ActivityView>> Get(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        DeactivateSoonIfUnknown();
-        var activity = Committed;
-        return activity.CheckVisible(by) is { } refusal
-            ? refusal
-            : ActivityViews.Of(Id, activity, await LoadReasonText(activity, cancellation), by);
+        var current = await Read(cancellation);
+        return current.State.CheckVisible(by) is { } refusal ? refusal : await BuildView(current, by, cancellation);
     }
 
     public async Task<Outcome<ActivityView>> GetWithActions(Caller by, CancellationToken cancellation)
@@ -57,36 +53,21 @@ internal sealed partial class ActivityGrain(
         return outcome.Value with { Actions = allowed.List(), CancellableDays = allowed.ListCancellableDays() };
     }
 
-    public async Task<Outcome<ActivityAccount>> GetWithFormatAndScheduleHistory(
-        Caller by,
-        CancellationToken cancellation
-    )
+    public async Task<Outcome<ActivityView>> GetWithScheduleHistory(Caller by, CancellationToken cancellation)
     {
-        DeactivateSoonIfUnknown();
-        var activity = Committed;
-        if (activity.CheckVisible(by) is { } refusal)
-        {
-            return refusal;
-        }
-
-        string[] hashes = [.. activity.FormatChanges.Select(it => it.ReasonHash).Distinct()];
-        var reasons = hashes is []
-            ? ImmutableDictionary<string, StoredText>.Empty
-            : await store.ReadTexts(Journal.Stream, hashes, cancellation);
-        var view = ActivityViews.Of(Id, activity, await LoadReasonText(activity, cancellation), by);
-        var shapes = activity.FormatChanges.Select(shape => new PastScheduleChange(
-            shape.To,
-            shape.At,
-            reasons.GetValueOrDefault(shape.ReasonHash)?.Body
-        ));
-        return new ActivityAccount(view, [.. shapes]);
+        var outcome = await Get(by, cancellation);
+        return await outcome.Then(async it =>
+            it with
+            {
+                ScheduleHistory = await LoadScheduleHistory(Committed, cancellation),
+            }
+        );
     }
 
     public async Task<Outcome<ActivityAccess>> GetAccess(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        DeactivateSoonIfUnknown();
-        if (Committed.CheckVisible(by) is { } refusal)
+        var current = await Read(cancellation);
+        if (current.State.CheckVisible(by) is { } refusal)
         {
             return refusal;
         }
@@ -101,17 +82,14 @@ internal sealed partial class ActivityGrain(
         var now = Clock.Now();
         await RenewUnsentOffers(now, cancellation);
         Command command = new(Caller.System, $"{Id}:due@{Journal.LastCommit.Version}", "") { IsExpiry = true };
-        var erased = RegistrantErasure.Of(Committed.ApplyDueChanges(now));
-        var messages = erased.ErasesEverybody ? await StatementsToDeleteMessages(cancellation) : [];
-        AppendExtras extras = new(Texts: [], [.. erased.ToStatements(Id), .. messages], SkipsEmptyCommand: true);
-        await Record(command, Decide, extras, cancellation);
-
-        // A change since the check can have moved a deadline. Then the next call handles it.
-        Decision<ActivityEvent> Decide(Activity activity)
-        {
-            var due = activity.ApplyDueChanges(now);
-            return RegistrantErasure.Of(due).IsSameAs(erased) ? due : Decision.AlreadySo;
-        }
+        var expected = RegistrantErasure.Of(Committed.ApplyDueChanges(now));
+        var messages = expected.ErasesEverybody ? await TextHistory.FindMessages(cancellation) : [];
+        await Execute(
+            command,
+            it => DueChanges.ApplyAndErase(Id, it, expected, messages, now),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
+        );
     }
 
     /// <summary>
@@ -135,11 +113,11 @@ internal sealed partial class ActivityGrain(
         [
             .. registered.Except(await registrants.RegistrationsNotErased(Id, cancellation)),
         ];
-        await Record(
+        await Execute(
             new Command(Caller.System, $"{Id}:erased@{version}", ""),
             it => it.ReleaseSeatsOfErased(erased, Clock.Now()),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
         );
         await store.Write(
             RegistrantErasureStatements.ResetDeadline(Journal.Stream, NextDeadline),
@@ -201,37 +179,6 @@ internal sealed partial class ActivityGrain(
         return ActivityViews.Of(Id, current.State, reason, by);
     }
 
-    private async Task<Outcome<ActivityView>> RecordOrganiserCommand(
-        Command command,
-        Func<Activity, Decision<ActivityEvent>> decide,
-        CancellationToken cancellation
-    ) =>
-        await RecordOrganiserCommand(
-            command,
-            await LoadOrganiserCommandChecks(command.By, [], cancellation),
-            decide,
-            cancellation
-        );
-
-    private async Task<Outcome<ActivityView>> RecordOrganiserCommand(
-        Command command,
-        OrganiserCommandChecks checks,
-        Func<Activity, Decision<ActivityEvent>> decide,
-        CancellationToken cancellation
-    )
-    {
-        var outcome = await RecordWithCommandChecks(command, checks, decide, AppendExtras.None, cancellation);
-        return await DispatchOutboxAndBuildView(outcome, command.By, cancellation);
-    }
-
-    private Task<Outcome<Versioned<Activity>>> RecordWithCommandChecks(
-        Command command,
-        OrganiserCommandChecks checks,
-        Func<Activity, Decision<ActivityEvent>> decide,
-        AppendExtras extras,
-        CancellationToken cancellation
-    ) => Record(command, it => checks.EnforceAndAddNotifications(it, decide(it), Clock.Now()), extras, cancellation);
-
     /// <summary>Reads what the checks need of other grains, also about organisations that a command names.</summary>
     private async Task<OrganiserCommandChecks> LoadOrganiserCommandChecks(
         Caller by,
@@ -242,34 +189,30 @@ internal sealed partial class ActivityGrain(
         var activity = Committed;
         OrganisationId[] centres = [activity.Owner, .. activity.CoOrganiserConsents.Select(it => it.Id), .. namedIds];
         var closed = await GrainFactory.ClosedAmong(centres, by, cancellation);
-        return new(by, closed, await ListAvailableNetworks(by, cancellation), await LoadVenueLookup(cancellation));
-    }
-
-    private async Task<Outcome<ActivityView>> DispatchOutboxAndBuildView(
-        Outcome<Versioned<Activity>> outcome,
-        Caller by,
-        CancellationToken cancellation
-    )
-    {
-        await DispatchOutboxWithBriefWait(outcome, cancellation);
-        var reason = outcome.Succeeded ? await LoadReasonText(outcome.Value.State, cancellation) : null;
-        return outcome.Select(it => ActivityViews.Of(Id, it.State, reason, by));
-    }
-
-    /// <summary>
-    /// Called after changes by organisers only, so that registrations never wait for the delivery of messages.
-    /// </summary>
-    private Task DispatchOutboxWithBriefWait(Outcome<Versioned<Activity>> outcome, CancellationToken cancellation)
-    {
-        if (outcome is { Succeeded: true, Value.State.Seats.All.IsEmpty: false })
-        {
-            WakeMailer();
-        }
-
-        return outcome.Succeeded ? Outbox.DispatchAndWaitBriefly(Deliver, cancellation) : Task.CompletedTask;
+        var networks = await LoadNetworksOpenTo(by, activity, cancellation);
+        return new(by, closed, networks, await LoadVenueLookup(cancellation));
     }
 
     protected override Task Deliver(long version, string message) => outbox.Deliver(Id, Journal, version, message);
+
+    private async Task<ImmutableArray<PastScheduleChange>> LoadScheduleHistory(
+        Activity activity,
+        CancellationToken cancellation
+    )
+    {
+        if (activity.FormatChanges.IsEmpty)
+        {
+            return [];
+        }
+
+        string[] hashes = [.. activity.FormatChanges.Select(it => it.ReasonHash).Distinct()];
+        var reasons = await store.ReadTexts(Journal.Stream, hashes, cancellation);
+        return
+        [
+            .. from change in activity.FormatChanges
+            select new PastScheduleChange(change.To, change.At, reasons.GetValueOrDefault(change.ReasonHash)?.Body),
+        ];
+    }
 
     /// <summary>The text of the reason for the last format or schedule change.</summary>
     private async Task<string?> LoadReasonText(Activity activity, CancellationToken cancellation)

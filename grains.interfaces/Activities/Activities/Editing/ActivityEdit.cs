@@ -1,7 +1,7 @@
 namespace NetworkBackend.Activities;
 
 /// <summary>An edit that says what the times, format and programme are to be, also if they are public.</summary>
-/// <param name="Change">The new values. Its time may have only a start, or only an end.</param>
+/// <param name="Change">The new values. Its time may have only a start, or only an end. Its shape is not read.</param>
 /// <param name="Format">The new format; null keeps it.</param>
 /// <param name="Reason">Why the times, format, place or days change; empty for no reason.</param>
 [GenerateSerializer, Immutable, Alias("activity-edit")]

@@ -1,5 +1,3 @@
-using NetworkBackend.Agendas;
-
 namespace NetworkBackend.Activities;
 
 /// <summary>Changes of an activity's texts, format and schedule.</summary>
@@ -25,20 +23,7 @@ public interface IActivityEditing : IGrainWithStringKey
     Task<Outcome<ActivityView>> EditAndReschedule(
         Command command,
         long? basedOn,
-        ActivityEdit edit,
-        CancellationToken cancellation
-    );
-
-    /// <summary>
-    /// <see cref="Edit"/> and <see cref="ChangeFormatScheduleOrCancel"/> as one decision. The reason may be empty if no participant is
-    /// affected. Seats, place and link come from the change: a place in the shape only says that staff confirm it.
-    /// </summary>
-    [Alias("edit-with-format-and-schedule")]
-    Task<Outcome<ActivityView>> EditWithFormatAndSchedule(
-        Command command,
-        long? basedOn,
-        ActivityChange change,
-        ScheduleChange shape,
+        ActivityEdit request,
         CancellationToken cancellation
     );
 
@@ -56,33 +41,7 @@ public interface IActivityEditing : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Says whether a day takes place although its house is closed. For organisers. Idempotent.</summary>
-    [Alias("overrule-venue-closing")]
-    Task<Outcome<ActivityView>> OverruleVenueClosing(
-        Command command,
-        DateOnly day,
-        bool goesOn,
-        CancellationToken cancellation
-    );
-
-    /// <summary>Follows a change to its house or its offering, and tells those for whom something differs.</summary>
-    [Alias("on-venue-or-offering-changed")]
-    Task ApplyVenueOrOfferingChange(Command command, WatchedChange change, CancellationToken cancellation);
-
-    /// <summary>Returns what <see cref="EditWithFormatAndSchedule"/> would do to the participants, and changes nothing.</summary>
-    [Alias("preview-effect-on-participants")]
-    Task<Outcome<ScheduleChangeResult>> PreviewEffectOnParticipants(
-        Caller by,
-        ActivityChange change,
-        ScheduleChange? shape,
-        CancellationToken cancellation
-    );
-
-    /// <summary>Returns whom <see cref="ApplyVenueOrOfferingChange"/> would tell, and changes nothing.</summary>
-    [Alias("preview-venue-or-offering-change")]
-    Task<AffectedActivity> PreviewVenueOrOfferingChange(
-        Caller by,
-        WatchedChange change,
-        CancellationToken cancellation
-    );
+    /// <summary>Returns what <see cref="Edit"/> would do to the participants, and changes nothing.</summary>
+    [Alias("preview-edit")]
+    Task<Outcome<ScheduleChangeResult>> PreviewEdit(Caller by, ActivityChange change, CancellationToken cancellation);
 }

@@ -26,17 +26,12 @@ public sealed partial record ActivityDayView(int? Attended)
     public bool CanReadParticipants { get; init; }
 }
 
-/// <summary>The request to cancel days of an activity.</summary>
+/// <summary>The request to cancel days of an activity, or to undo that.</summary>
 /// <param name="Days">The days in Norway on which its meetings start.</param>
+/// <param name="IsCancelled">False to let them take place again.</param>
 /// <param name="Reason">The public reason.</param>
-[GenerateSerializer, Immutable, Alias("day-cancellation")]
-public sealed partial record DayCancellation(ImmutableArray<DateOnly> Days, string Reason);
-
-/// <summary>The request to undo the cancellation of days.</summary>
-/// <param name="Days">The days in Norway.</param>
-/// <param name="Reason">The public reason.</param>
-[GenerateSerializer, Immutable, Alias("day-restoration")]
-public sealed partial record DayRestoration(ImmutableArray<DateOnly> Days, string Reason);
+[GenerateSerializer, Immutable, Alias("activity-day-change")]
+public sealed partial record DayChange(ImmutableArray<DateOnly> Days, bool IsCancelled, string Reason);
 
 /// <summary>The request to let days take place although the owner's house is closed.</summary>
 /// <param name="Days">The days in Norway on which its meetings start.</param>

@@ -1,5 +1,4 @@
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
@@ -18,12 +17,8 @@ internal sealed partial class ActivityGrain : IActivityAnnouncing
     {
         return await GrainFactory.RemoveFromNetwork(command.By, removal, _ => Remove(), cancellation);
 
-        async Task<Outcome<Versioned<Activity>>> Remove()
-        {
-            var outcome = await Record(command, it => it.RemoveNetwork(removal, Clock.Now()), cancellation);
-            await DispatchOutboxWithBriefWait(outcome, cancellation);
-            return outcome;
-        }
+        Task<Outcome<Versioned<Activity>>> Remove() =>
+            Execute(command, it => it.RemoveNetwork(removal, Clock.Now()), cancellation, CommandOptions.WaitsForOutbox);
     }
 
     public async Task<Refusal?> AcknowledgeNetworkRemoval(
@@ -32,11 +27,10 @@ internal sealed partial class ActivityGrain : IActivityAnnouncing
         CancellationToken cancellation
     )
     {
-        ImmutableArray<string> hashes = [.. await RemovalReasonHashes(network, cancellation)];
-        var outcome = await Record(
+        var hashes = await TextHistory.FindRemovalReasons(network, cancellation);
+        var outcome = await Execute(
             command,
             it => it.AcknowledgeNetworkRemoval(command.By, network, hashes),
-            ErasedTexts.ErasureAppendExtras(Journal.Stream, hashes),
             cancellation
         );
         return outcome.Refusal;
@@ -47,8 +41,16 @@ internal sealed partial class ActivityGrain : IActivityAnnouncing
 
     public async Task<ImmutableArray<NetworkId>> ListAvailableNetworks(Caller by, CancellationToken cancellation)
     {
-        DeactivateSoonIfUnknown();
-        var activity = Committed;
+        var current = await Read(cancellation);
+        return await LoadNetworksOpenTo(by, current.State, cancellation);
+    }
+
+    private async Task<ImmutableArray<NetworkId>> LoadNetworksOpenTo(
+        Caller by,
+        Activity activity,
+        CancellationToken cancellation
+    )
+    {
         if (activity.CheckVisible(by) is not null)
         {
             return [];
@@ -64,23 +66,5 @@ internal sealed partial class ActivityGrain : IActivityAnnouncing
         var others = (await networks.ListOpenForNews(centre, cancellation)).RemoveRange(ofOwner);
         var standings = others.IsEmpty ? [] : await networks.ListStandings(others, centre, cancellation);
         return [.. ofOwner, .. standings.Where(it => it.Coordinates).Select(it => it.Id)];
-    }
-
-    /// <summary>The hashes of the coordinators' reasons: of one network, or of all.</summary>
-    private async Task<List<string>> RemovalReasonHashes(NetworkId? network, CancellationToken cancellation)
-    {
-        List<string> hashes = [];
-        await foreach (var (recorded, after) in Journal.ReadHistory(cancellation))
-        {
-            var isMeant =
-                recorded.Type == "activity.network_removed"
-                && (network is null || after.NetworkRemovals[^1].Network == network);
-            if (isMeant && EventTexts.TextsHashOf(recorded.Payload) is { } hash)
-            {
-                hashes.Add(hash);
-            }
-        }
-
-        return hashes;
     }
 }

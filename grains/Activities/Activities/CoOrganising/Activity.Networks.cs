@@ -37,14 +37,20 @@ internal sealed partial record Activity
         Caller by,
         NetworkId network,
         ImmutableArray<string> reasons
-    ) =>
-        CheckCanAnswer(by, Owner) switch
+    )
+    {
+        if (CheckCanAnswer(by, Owner) is { } refusal)
         {
-            { } refusal => refusal,
-            _ when reasons.IsEmpty || !NetworkRemovals.Any(it => it.Network == network && it.Reason is not null) =>
-                Decision.AlreadySo,
-            _ => new ActivityRedacted(reasons, "Begrunnelsen er lest.") { Network = network },
-        };
+            return refusal;
+        }
+
+        var hasUnreadReason =
+            !reasons.IsEmpty && NetworkRemovals.Any(it => it.Network == network && it.Reason is not null);
+        Decision<ActivityEvent> decision = hasUnreadReason
+            ? new ActivityRedacted(reasons, "Begrunnelsen er lest.") { Network = network }
+            : Decision.AlreadySo;
+        return decision.Erasing(reasons);
+    }
 
     /// <summary>Its removals. An unread reason is a text of its event, so it has an empty hash here.</summary>
     public ImmutableArray<RemovedNetwork> NetworkRemovalsForTasks() =>

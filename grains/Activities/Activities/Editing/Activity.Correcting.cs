@@ -22,6 +22,16 @@ internal sealed partial record Activity
         return refusal is null ? Decision.AlreadySo : refusal;
     }
 
+    /// <summary>Erases earlier descriptions, and the places that held days have from them.</summary>
+    public Decision<ActivityEvent> RedactTexts(ImmutableArray<string> hashes, string reason)
+    {
+        ActivityRedacted redacted = new(hashes, reason)
+        {
+            DaysAtErasedPlaces = ErasablePlaces.DaysAtEarlierPlaces(this),
+        };
+        return Decision.Of<ActivityEvent>(redacted).Erasing(hashes);
+    }
+
     /// <summary>True if a change says how things are, with a reason that may be new.</summary>
     private bool ChangesOnlyReason(ScheduleChange change) =>
         ReasonHash is not null

@@ -1,5 +1,6 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Consents;
 
 namespace NetworkBackend.Activities;
@@ -28,9 +29,7 @@ internal sealed partial record Activity
     /// <summary>
     /// The same together with the format, state and schedule. If participants are notified of those, it needs a reason.
     /// </summary>
-    /// <returns>The decision, and the events that show who is notified.</returns>
-    public (Decision<ActivityEvent> Decision, ImmutableArray<ActivityEvent> WithNotices) EditWithShape(
-        Caller by,
+    public Decision<ActivityEvent> EditWithShape(
         long? basedOn,
         ActivityChange change,
         ScheduleChange shape,
@@ -40,14 +39,37 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        var saved = EditAndReshape(by, basedOn, change, shape, reasonHash, context, now);
+        var saved = EditAndReshape(checks.By, basedOn, change, shape, reasonHash, context, now);
         var withNotices = checks.EnforceAndAddNotifications(this, saved, now).Events;
         var decision = saved
             .WithFallbackRefusal(CheckReasonIsGiven(withNotices, shape.Reason))
             .WithFallbackRefusal(CheckVenueExists(context.IsVenueMissing))
             .Then(events => InviteMembers(events, change.InviteMembers, context));
-        return (context.PictureAltTextChange.ValidateAndAddToDecision(decision, now), withNotices);
+        return context.PictureAltTextChange.ValidateAndAddToDecision(decision, now);
     }
+
+    /// <summary>What an edit would do to days and seats. It needs no reason, and nothing that it names is checked.</summary>
+    public Decision<ActivityEvent> PreviewEdit(Caller by, ActivityChange change, VenueLookup venues, DateTimeOffset now)
+    {
+        var context = ActivityContext.Empty with { Venues = venues };
+        return change.Shape is { } shape
+            ? EditAndReshape(by, basedOn: null, change, shape, reasonHash: "", context, now)
+            : ChangeFactsSeatsAndRules(by, basedOn: null, change, context, now);
+    }
+
+    /// <summary>True if a newly named venue does not exist.</summary>
+    public bool IsVenueMissing(Location? location, VenueLookup venues)
+    {
+        if (location is not { Kind: LocationKind.House } || location == Facts?.Profile.Location)
+        {
+            return false;
+        }
+
+        return location.Centre is not { } centre || venues.FindCentre(centre) is null;
+    }
+
+    /// <summary>An empty id removes the picture.</summary>
+    public static PictureId? PictureOrNull(PictureId? picture) => picture is { Value.Length: > 0 } ? picture : null;
 
     /// <summary>Changes facts, seats and rules: the step that edits, previews and changes of shape share.</summary>
     public Decision<ActivityEvent> ChangeFactsSeatsAndRules(

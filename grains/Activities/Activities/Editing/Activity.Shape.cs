@@ -11,6 +11,21 @@ namespace NetworkBackend.Activities;
 /// <summary>Changes of the format or schedule, with their effect on all registrations.</summary>
 internal sealed partial record Activity
 {
+    /// <inheritdoc cref="IActivityEditing.ChangeFormatScheduleOrCancel"/>
+    public Decision<ActivityEvent> ChangeFormatScheduleOrCancel(
+        Caller by,
+        long? basedOn,
+        ScheduleChange change,
+        StoredText reason,
+        VenueLookup venues,
+        DateTimeOffset now
+    )
+    {
+        var explained = change with { Reason = reason.Body };
+        var isVenueMissing = IsVenueMissing(change.Location, venues);
+        return Reshape(by, basedOn, explained, reason.Hash, now, venues, isVenueMissing).Storing(reason);
+    }
+
     /// <summary>
     /// Changes the format or schedule, and in the same events the state of each affected registration. No registration
     /// is lost.

@@ -7,92 +7,67 @@ namespace NetworkBackend.Activities;
 /// <summary>The erasure of an activity's earlier texts and pictures.</summary>
 internal sealed partial class ActivityGrain : IActivityErasure
 {
-    public async Task<Outcome<ActivityView>> RedactEarlierTexts(
+    private ActivityTextHistory TextHistory => new(Journal);
+
+    public Task<Outcome<ActivityView>> RedactEarlierTexts(
         Command command,
         string reason,
         CancellationToken cancellation
     ) =>
-        await EraseEarlierTexts(
+        ExecuteAsOrganiser(
             command,
-            await LoadOrganiserCommandChecks(command.By, [], cancellation),
             it => it.AuthoriseRedaction(command.By, reason),
-            reason,
-            AppendExtras.None with
-            {
-                ExtraStatements = [ExternalItems.EraseStatement(IdText)],
-            },
-            cancellation
+            cancellation,
+            erasure: SearchForEarlierTexts(reason, [ExternalItems.EraseStatement(IdText)], cancellation)
         );
 
-    /// <param name="additions">Its texts and statements are written in the same transaction.</param>
-    private async Task<Outcome<ActivityView>> EraseEarlierTexts(
-        Command command,
-        OrganiserCommandChecks checks,
-        Func<Activity, Decision<ActivityEvent>> decide,
+    private ErasureSearch<Activity, ActivityEvent>? SearchForEarlierTextsIfAsked(
+        ActivityChange change,
+        CancellationToken cancellation
+    ) => change.ErasesEarlier ? SearchForEarlierTexts(ErasedTexts.AfterCorrection, [], cancellation) : null;
+
+    /// <param name="otherErasures">Written after those that the search finds.</param>
+    private ErasureSearch<Activity, ActivityEvent> SearchForEarlierTexts(
         string reason,
-        AppendExtras additions,
+        ImmutableArray<Statement> otherErasures,
         CancellationToken cancellation
     )
     {
-        var outcome = await RecordAndErase(
-            command,
-            it => checks.EnforceAndAddNotifications(it, decide(it), Clock.Now()),
-            Plan,
-            it => it.Revision,
-            cancellation
-        );
-        return await DispatchOutboxAndBuildView(outcome, command.By, cancellation);
+        return new(Plan, BasisOf: it => it.Revision);
 
-        async Task<ErasurePlan<ActivityEvent>> Plan(Activity before, ImmutableArray<ActivityEvent> events)
+        async Task<Decision<ActivityEvent>> Plan(Activity before, ImmutableArray<ActivityEvent> events)
         {
-            var replaced = await ErasedTexts.FindReplacedHashes(
-                Journal,
-                events,
-                it => it is ActivityProposed or ActivityChanged,
-                cancellation
-            );
-            replaced = before.NetworkRemovals.IsEmpty
-                ? replaced
-                : [.. replaced.Union(await RemovalReasonHashes(network: null, cancellation))];
-            var (reasons, messages) = await ReasonAndMessageHashes(cancellation);
-            var after = before.With(events);
-            var earlier = reasons.Union(messages).Where(it => it != after.ReasonHash);
-            var loose = await store.ReadTexts(Journal.Stream, [.. earlier], cancellation);
-            var extras = ErasedTexts.ErasureAppendExtras(Journal.Stream, replaced) with { Texts = additions.Texts };
-
-            // Earlier releases erased descriptions and left them in the announcement, so that is always looked at.
-            var hasNothingToErase =
-                replaced.IsEmpty && loose.IsEmpty && !await outbox.HasOutdatedAnnouncementTexts(Id, before);
+            var texts = await PlanTextErasure(before, events, reason, cancellation);
             var pictures = await ReplacedPictures.PlanErasure(
                 Journal,
-                after,
+                before.With(events),
                 it => [it.Facts?.Profile.Picture],
                 Clock.Now(),
                 cancellation
             );
-            extras = extras with
-            {
-                ExtraStatements =
-                [
-                    .. extras.ExtraStatements,
-                    .. loose.Keys.Select(DeleteUnlessQueued),
-                    .. pictures,
-                    .. additions.ExtraStatements,
-                ],
-            };
-            ActivityRedacted redacted = new(replaced, reason)
-            {
-                DaysAtErasedPlaces = ErasablePlaces.DaysAtEarlierPlaces(after),
-            };
-            return new(hasNothingToErase ? Decision.AlreadySo : redacted, extras);
+            return texts.Writing(pictures).Writing(otherErasures);
         }
     }
 
-    /// <summary>Messages are for the participants, and go with their names.</summary>
-    private async Task<ImmutableArray<Statement>> StatementsToDeleteMessages(CancellationToken cancellation)
+    private async Task<Decision<ActivityEvent>> PlanTextErasure(
+        Activity before,
+        ImmutableArray<ActivityEvent> events,
+        string reason,
+        CancellationToken cancellation
+    )
     {
-        var (reasons, messages) = await ReasonAndMessageHashes(cancellation);
-        return ErasedTexts.DeleteReplacedStatements(Journal.Stream, messages.Except(reasons));
+        var after = before.With(events);
+        var replaced = await TextHistory.FindReplaced(before, events, cancellation);
+        var (reasons, messages) = await TextHistory.FindReasonsAndMessages(cancellation);
+        var earlier = reasons.Union(messages).Where(it => it != after.ReasonHash);
+        var loose = await store.ReadTexts(Journal.Stream, [.. earlier], cancellation);
+
+        // Earlier releases erased descriptions and left them in the announcement, so that is always looked at.
+        var hasNothingToErase =
+            replaced.IsEmpty && loose.IsEmpty && !await outbox.HasOutdatedAnnouncementTexts(Id, before);
+        return hasNothingToErase
+            ? Decision.AlreadySo
+            : after.RedactTexts(replaced, reason).Writing(loose.Keys.Select(DeleteUnlessQueued));
     }
 
     /// <summary>
@@ -113,26 +88,4 @@ internal sealed partial class ActivityGrain : IActivityErasure
             IsErasure = true,
             ErasesTextWithHash = it => it == hash,
         };
-
-    /// <summary>The hashes of the texts that are no part of a description.</summary>
-    private async Task<(HashSet<string> Reasons, HashSet<string> Messages)> ReasonAndMessageHashes(
-        CancellationToken cancellation
-    )
-    {
-        HashSet<string> reasons = [];
-        HashSet<string> messages = [];
-        await foreach (var (recorded, after) in Journal.ReadHistory(cancellation))
-        {
-            if (EventJson<ActivityEvent>.Read(recorded.Type, recorded.Payload) is ActivityMessageSent sent)
-            {
-                messages.Add(sent.TextHash);
-            }
-            else if (after.ReasonHash is { } hash)
-            {
-                reasons.Add(hash);
-            }
-        }
-
-        return (reasons, messages);
-    }
 }

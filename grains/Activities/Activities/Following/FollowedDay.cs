@@ -18,12 +18,12 @@ internal sealed record FollowedDay(ActivityDay Day, ActivityDay From, ActivityDa
         }
 
         // A start that has passed cannot be announced, but people can still join what is under way.
-        var (starts, ends) = ShiftTo(to);
+        var (starts, ends) = ShiftDayTo(to);
         var comingStart = starts > now ? starts : Day.Starts;
         return ends > comingStart ? new(Oslo.DayOf(comingStart), comingStart, ends) : null;
     }
 
-    private (DateTimeOffset Starts, DateTimeOffset Ends) ShiftTo(ActivityDay to)
+    private (DateTimeOffset Starts, DateTimeOffset Ends) ShiftDayTo(ActivityDay to)
     {
         var hasOwnHours = Day.Ends <= From.Starts || Day.Starts >= From.Ends;
         if (hasOwnHours)
@@ -35,12 +35,12 @@ internal sealed record FollowedDay(ActivityDay Day, ActivityDay From, ActivityDa
             );
         }
 
-        var starts = Shift(Day.Starts, From.Starts, to.Starts);
-        var ends = Shift(Day.Ends, From.Ends, to.Ends);
+        var starts = ShiftTime(Day.Starts, From.Starts, to.Starts);
+        var ends = ShiftTime(Day.Ends, From.Ends, to.Ends);
         return ends > starts ? (starts, ends) : (to.Starts, to.Ends);
     }
 
     /// <summary>Staff may have moved the activity before they moved the offering.</summary>
-    private static DateTimeOffset Shift(DateTimeOffset time, DateTimeOffset from, DateTimeOffset to) =>
+    private static DateTimeOffset ShiftTime(DateTimeOffset time, DateTimeOffset from, DateTimeOffset to) =>
         time == to ? time : Oslo.ShiftByLocalDifference(time, from, to);
 }

@@ -34,7 +34,7 @@ internal sealed class OfferingFollower(
             return [];
         }
 
-        var events = Follow(activity);
+        var events = FollowDates(activity);
         return IsDuringRestore && !events.IsEmpty ? activity.MarkScheduleLost(now).Events : events;
     }
 
@@ -43,7 +43,7 @@ internal sealed class OfferingFollower(
 
     private static Moment ToMoment(DateTimeOffset instant) => new(instant, Local: null);
 
-    private ImmutableArray<ActivityEvent> Follow(Activity activity)
+    private ImmutableArray<ActivityEvent> FollowDates(Activity activity)
     {
         var lostEarlier = (activity.ScheduleDoubts.CancelledWithOffering ?? [])
             .Select(it => new ActivityDay(it.Day, it.Starts, it.Ends))
@@ -57,11 +57,11 @@ internal sealed class OfferingFollower(
 
         FollowedDay[] days = [.. FollowComingDays(restored, lostEarlier)];
         FollowedDay[] lost = [.. days.Where(it => IsLost(restored, it))];
-        var cancellations = Cancel(restored, lost);
+        var cancellations = CancelDays(restored, lost);
         var withoutLostDays = restored.With(cancellations);
 
         FollowedDay[] moved = [.. days.Where(HasOtherTimes)];
-        var moves = MoveOrCancel(withoutLostDays, moved);
+        var moves = MoveOrCancelDays(withoutLostDays, moved);
         var followed = withoutLostDays.With(moves);
 
         var dates = days.Select(it => it.From).UnionBy(lostEarlier.Values, it => it.Day);
@@ -91,7 +91,7 @@ internal sealed class OfferingFollower(
         var events = isHalted ? ResumeWithoutMissedDays(activity) : [];
         var dropped = droppedDays.RemoveAll(it => it.Day.Starts <= now || !returned.Any(it.Day.IsOn));
         var droppedDates = returned.Where(day => dropped.Any(it => it.Day.IsOn(day)));
-        return events.AddRange(Restore(activity.With(events), droppedDates, dropped));
+        return events.AddRange(RestoreDays(activity.With(events), droppedDates, dropped));
     }
 
     /// <summary>The days that began while it was cancelled were never held.</summary>
@@ -106,14 +106,11 @@ internal sealed class OfferingFollower(
         return EventsUnlessRefused(activity.Reshape(Caller.System, basedOn: null, shape, reason.Hash, now));
     }
 
-    private ImmutableArray<ActivityEvent> Restore(
+    private ImmutableArray<ActivityEvent> RestoreDays(
         Activity activity,
         IEnumerable<DateOnly> days,
         ImmutableArray<RestorableDay> dropped
-    ) =>
-        EventsUnlessRefused(
-            activity.RestoreDays(Caller.System, new([.. days], reason.Body), reason.Hash, dropped, now)
-        );
+    ) => EventsUnlessRefused(activity.RestoreDays(Caller.System, [.. days], reason, dropped, now));
 
     private IEnumerable<FollowedDay> FollowComingDays(Activity activity, Dictionary<DateOnly, ActivityDay> lostEarlier)
     {
@@ -132,34 +129,34 @@ internal sealed class OfferingFollower(
 
     /// <summary>A day for which people have arrived cannot be cancelled.</summary>
     private bool IsLost(Activity activity, FollowedDay day) =>
-        day.NewTimes(now) is null && !Cancel(activity, [day]).IsEmpty;
+        day.NewTimes(now) is null && !CancelDays(activity, [day]).IsEmpty;
 
     private bool HasOtherTimes(FollowedDay day) => day.NewTimes(now) is { } times && times != day.Day;
 
-    private ImmutableArray<ActivityEvent> Cancel(Activity activity, FollowedDay[] days)
+    private ImmutableArray<ActivityEvent> CancelDays(Activity activity, FollowedDay[] days)
     {
-        DayCancellation cancellation = new([.. days.Select(it => it.Day.Day)], reason.Body);
-        return EventsUnlessRefused(activity.CancelDays(Caller.System, cancellation, reason.Hash, now));
+        ImmutableArray<DateOnly> dates = [.. days.Select(it => it.Day.Day)];
+        return EventsUnlessRefused(activity.CancelDays(Caller.System, dates, reason, now));
     }
 
     /// <summary>
     /// Days keep their length if their sessions do not fit the new one. Days that cannot move at all are cancelled,
     /// because their times no longer hold.
     /// </summary>
-    private ImmutableArray<ActivityEvent> MoveOrCancel(Activity activity, FollowedDay[] days)
+    private ImmutableArray<ActivityEvent> MoveOrCancelDays(Activity activity, FollowedDay[] days)
     {
-        var withNewEnds = Move(activity, days, keepsLength: false);
+        var withNewEnds = MoveDays(activity, days, keepsLength: false);
         if (withNewEnds.Refusal is null)
         {
             return withNewEnds.Events;
         }
 
         FollowedDay[] withNewStarts = [.. days.Where(it => it.NewTimes(now)?.Starts != it.Day.Starts)];
-        var withSameLength = Move(activity, withNewStarts, keepsLength: true);
-        return withSameLength.Refusal is null ? withSameLength.Events : Cancel(activity, withNewStarts);
+        var withSameLength = MoveDays(activity, withNewStarts, keepsLength: true);
+        return withSameLength.Refusal is null ? withSameLength.Events : CancelDays(activity, withNewStarts);
     }
 
-    private Decision<ActivityEvent> Move(Activity activity, FollowedDay[] days, bool keepsLength)
+    private Decision<ActivityEvent> MoveDays(Activity activity, FollowedDay[] days, bool keepsLength)
     {
         if (days.Length == 0)
         {

@@ -2,14 +2,38 @@ using NetworkBackend.Activities.Access;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.Formats.OsloTime;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>Cancelling and restoring single days, and exempting them from a closing.</summary>
 internal sealed partial record Activity
 {
-    /// <inheritdoc cref="IActivityDays.CancelDays"/>
-    public Decision<ActivityEvent> CancelDays(Caller by, DayCancellation request, string reasonHash, DateTimeOffset now)
+    /// <inheritdoc cref="IActivityDays.SetDays"/>
+    public Decision<ActivityEvent> SetDays(
+        Caller by,
+        DayChange change,
+        StoredText reason,
+        DroppedDays dropped,
+        DateTimeOffset now
+    )
+    {
+        if (change.IsCancelled)
+        {
+            return CancelDays(by, change.Days, reason, now).Storing(reason);
+        }
+
+        return dropped.IsOutdatedBy(this)
+            ? ActivityRefusals.StaleRevision(Revision)
+            : RestoreDays(by, change.Days, reason, dropped.Days, now).Storing(reason);
+    }
+
+    public Decision<ActivityEvent> CancelDays(
+        Caller by,
+        ImmutableArray<DateOnly> days,
+        StoredText reason,
+        DateTimeOffset now
+    )
     {
         if (CheckIsOwnersEditor(by) is { } refusal)
         {
@@ -17,7 +41,7 @@ internal sealed partial record Activity
         }
 
         var meetings = MeetingDaysOrPeriod();
-        var cancelled = meetings.RemoveAll(it => it.Ends <= now || !request.Days.Contains(it.Day));
+        var cancelled = meetings.RemoveAll(it => it.Ends <= now || !days.Contains(it.Day));
         if (cancelled.IsEmpty || HaltState != ActivityHaltState.None)
         {
             return Decision.AlreadySo;
@@ -30,19 +54,18 @@ internal sealed partial record Activity
 
         var change =
             cancelled.Length == meetings.Length
-                ? ShapeChangeTo(ActivityShape.Cancelled, request.Reason)
-                : ShapeChangeTo(CurrentShape, request.Reason) with
+                ? ShapeChangeTo(ActivityShape.Cancelled, reason.Body)
+                : ShapeChangeTo(CurrentShape, reason.Body) with
                 {
                     Days = [.. cancelled.Select(it => new DayMove(it.Day, Starts: null))],
                 };
-        return Reshape(by, basedOn: null, change, reasonHash, now);
+        return Reshape(by, basedOn: null, change, reason.Hash, now);
     }
 
-    /// <inheritdoc cref="IActivityDays.RestoreDays"/>
     public Decision<ActivityEvent> RestoreDays(
         Caller by,
-        DayRestoration request,
-        string reasonHash,
+        ImmutableArray<DateOnly> days,
+        StoredText reason,
         ImmutableArray<RestorableDay> dropped,
         DateTimeOffset now
     )
@@ -53,9 +76,9 @@ internal sealed partial record Activity
         }
 
         var meetings = MeetingDaysOrPeriod();
-        var missingDays = request.Days.Except(meetings.Select(it => it.Day)).Count();
-        var namesAllDays = meetings.All(it => request.Days.Contains(it.Day));
-        var change = ShapeChangeTo(Enum.Parse<ActivityShape>(Format.ToString()), request.Reason);
+        var missingDays = days.Except(meetings.Select(it => it.Day)).Count();
+        var namesAllDays = meetings.All(it => days.Contains(it.Day));
+        var change = ShapeChangeTo(Enum.Parse<ActivityShape>(Format.ToString()), reason.Body);
         return HaltState switch
         {
             ActivityHaltState.None when missingDays == 0 => Decision.AlreadySo,
@@ -63,14 +86,14 @@ internal sealed partial record Activity
                 by,
                 dropped,
                 change,
-                reasonHash,
+                reason.Hash,
                 now
             ),
             ActivityHaltState.None => ActivityRefusals.WrongDays,
 
             // One day must not bring back a whole course.
             ActivityHaltState.Cancelled when namesAllDays => meetings[0].Starts > now
-                ? Reshape(by, basedOn: null, change, reasonHash, now)
+                ? Reshape(by, basedOn: null, change, reason.Hash, now)
                 : ActivityRefusals.DateToCome,
             _ => ActivityRefusals.IsHalted,
         };
@@ -98,9 +121,9 @@ internal sealed partial record Activity
     /// <summary>Asks the decisions, so that no page needs a copy of a rule.</summary>
     public ActivityDayView ViewOfDay(Caller by, DateOnly day, RestorableDay? dropped, DateTimeOffset now)
     {
-        const string AnyText = "text";
-        var cancellation = CancelDays(by, new([day], AnyText), AnyText, now);
-        var restoration = RestoreDays(by, new([day], AnyText), AnyText, dropped is null ? [] : [dropped], now);
+        var anyReason = StoredTextFactory.FromBody("text");
+        var cancellation = CancelDays(by, [day], anyReason, now);
+        var restoration = RestoreDays(by, [day], anyReason, dropped is null ? [] : [dropped], now);
         var isUncounted = HeadCount is null && PoolViews.Of(this) is [{ Attended: 0 }];
         return new(IsOrganiserOrInvitee(by) ? AttendanceOn(day, now) : null)
         {

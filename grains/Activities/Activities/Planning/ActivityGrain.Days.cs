@@ -1,52 +1,25 @@
-using NetworkBackend.Formats.Prose;
-using NetworkBackend.Shared.Texts;
-
 namespace NetworkBackend.Activities;
 
-/// <summary>Cancels and restores single days.</summary>
+/// <summary>Cancels and restores single days, and lets them take place although their house is closed.</summary>
 internal sealed partial class ActivityGrain : IActivityDays
 {
-    public async Task<Outcome<ActivityDayView>> GetDay(Caller by, DateOnly day, CancellationToken cancellation)
+    public async Task<Refusal?> SetDays(Command command, DayChange change, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        DeactivateSoonIfUnknown();
-        if (Committed.CheckVisible(by) is { } refusal)
+        var reason = ChangeReasons.Parse(change.Reason);
+        if (!reason.Succeeded)
         {
-            return refusal;
+            return reason.Refusal;
         }
 
-        var dropped = await DroppedDayFinder.Find(Journal, day, cancellation);
-        return Committed.ViewOfDay(by, day, dropped, Clock.Now());
-    }
-
-    public Task<Refusal?> CancelDays(Command command, DayCancellation days, CancellationToken cancellation) =>
-        RecordWithReason(
+        var returningDays = change.IsCancelled ? [] : change.Days;
+        var dropped = await DroppedDayFinder.FindAll(Journal, returningDays, cancellation);
+        var outcome = await ExecuteAsOrganiser(
             command,
-            days.Reason,
-            (it, reason) => it.CancelDays(command.By, days with { Reason = reason.Body }, reason.Hash, Clock.Now()),
-            cancellation
+            it => it.SetDays(command.By, change, reason.Value, dropped, Clock.Now()),
+            cancellation,
+            options: CommandOptions.SkipsEmptyCommand
         );
-
-    public async Task<Refusal?> RestoreDays(Command command, DayRestoration days, CancellationToken cancellation)
-    {
-        var redactions = Committed.RedactionCount;
-        var dropped = await DroppedDayFinder.FindAll(Journal, days.Days, cancellation);
-        return await RecordWithReason(command, days.Reason, Decide, cancellation);
-
-        // An erasure since the history was read may have removed the days' words.
-        Decision<ActivityEvent> Decide(Activity activity, StoredText reason) =>
-            activity.RedactionCount == redactions
-                ? activity.RestoreDays(
-                    command.By,
-                    days with
-                    {
-                        Reason = reason.Body,
-                    },
-                    reason.Hash,
-                    dropped,
-                    Clock.Now()
-                )
-                : ActivityRefusals.StaleRevision(activity.Revision);
+        return outcome.Refusal;
     }
 
     public async Task<Refusal?> ExemptFromClosing(
@@ -55,7 +28,7 @@ internal sealed partial class ActivityGrain : IActivityDays
         CancellationToken cancellation
     )
     {
-        var outcome = await RecordOrganiserCommand(
+        var outcome = await ExecuteAsOrganiser(
             command,
             it => it.ExemptFromClosing(command.By, exemption, Clock.Now()),
             cancellation
@@ -63,24 +36,31 @@ internal sealed partial class ActivityGrain : IActivityDays
         return outcome.Refusal;
     }
 
-    private async Task<Refusal?> RecordWithReason(
+    public async Task<Outcome<ActivityView>> OverruleVenueClosing(
         Command command,
-        string typedReason,
-        Func<Activity, StoredText, Decision<ActivityEvent>> decide,
+        DateOnly day,
+        bool goesOn,
         CancellationToken cancellation
     )
     {
-        var (writtenText, refusal) = NormalisedText.Normalise(typedReason);
-        if (writtenText is null)
+        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
+        return await ExecuteAsOrganiser(
+            command,
+            it => it.OverruleClosing(command.By, day, goesOn, checks.Venues, Clock.Now()),
+            cancellation,
+            checks
+        );
+    }
+
+    public async Task<Outcome<ActivityDayView>> GetDay(Caller by, DateOnly day, CancellationToken cancellation)
+    {
+        var current = await Read(cancellation);
+        if (current.State.CheckVisible(by) is { } refusal)
         {
             return refusal;
         }
 
-        var reason = StoredTextFactory.FromBody(writtenText.Text.Trim());
-        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
-        var extras = AppendExtras.SkipIfNoEvents with { Texts = [reason] };
-        var outcome = await RecordWithCommandChecks(command, checks, it => decide(it, reason), extras, cancellation);
-        await DispatchOutboxWithBriefWait(outcome, cancellation);
-        return outcome.Refusal;
+        var dropped = await DroppedDayFinder.Find(Journal, day, cancellation);
+        return Committed.ViewOfDay(by, day, dropped, Clock.Now());
     }
 }

@@ -1,7 +1,3 @@
-using NetworkBackend.Centres;
-using NetworkBackend.Networks;
-using NetworkBackend.Pictures;
-
 namespace NetworkBackend.Activities;
 
 /// <summary>Proposing, copying and publishing an activity.</summary>
@@ -14,20 +10,23 @@ internal sealed partial class ActivityGrain : IActivityPlanning
     )
     {
         var profile = activity.Profile;
-        var references = await LookUpPictureAndOffering(command.By, profile.Picture, profile.Offering, cancellation);
-        if (Activity.CheckPictureAndOfferingExist(references) is { } refusal)
+        if (await CheckPictureAndOffering(command.By, profile.Picture, profile.Offering, cancellation) is { } refusal)
         {
             return refusal;
         }
 
-        profile = profile with { Picture = PictureOrNull(profile.Picture), Questions = profile.QuestionsAfter(null) };
+        profile = profile with
+        {
+            Picture = Activity.PictureOrNull(profile.Picture),
+            Questions = profile.QuestionsAfter(null),
+        };
         activity = activity with { Profile = profile };
         var (context, checks) = await LoadProposalContext(command.By, activity, cancellation);
-        var outcome = await RecordOrganiserCommand(
+        var outcome = await ExecuteAsOrganiser(
             command,
-            checks,
             it => it.Propose(command.By, activity, context, Clock.Now()),
-            cancellation
+            cancellation,
+            checks
         );
         await context.PictureAltTextChange.InvalidateCachesIfSaved(outcome.Succeeded);
         return outcome;
@@ -38,7 +37,7 @@ internal sealed partial class ActivityGrain : IActivityPlanning
         ActivityConfirmation confirmation,
         CancellationToken cancellation
     ) =>
-        RecordOrganiserCommand(
+        ExecuteAsOrganiser(
             command,
             it => it.Confirm(command.By, confirmation.BasedOn, Clock.Now(), confirmation.IsQuiet),
             cancellation
@@ -48,73 +47,30 @@ internal sealed partial class ActivityGrain : IActivityPlanning
         Command command,
         long? basedOn,
         CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.OpenRegistration(command.By, basedOn, Clock.Now()), cancellation);
+    ) => ExecuteAsOrganiser(command, it => it.OpenRegistration(command.By, basedOn, Clock.Now()), cancellation);
 
-    public async Task<Outcome<NewActivity>> PreviewCopy(Caller by, ActivityCopyRequest again, CancellationToken cancellation)
+    public async Task<Outcome<NewActivity>> PreviewCopy(
+        Caller by,
+        ActivityCopyRequest again,
+        CancellationToken cancellation
+    )
     {
-        DeactivateSoonIfUnknown();
-        var (plan, refusal) = Committed.PlanCopy(by, again);
-        if (plan is null)
-        {
-            return refusal!;
-        }
-
-        var closed = await GrainFactory.ClosedAmong(plan.Profile.Partners.Select(it => it.Id), by, cancellation);
-        plan = plan with
-        {
-            Profile = plan.Profile with { Partners = plan.Profile.Partners.RemoveAll(it => closed.Contains(it.Id)) },
-        };
-
-        if (
-            plan.Profile.Network is { } network
-            && !await GrainFactory.MayAddNetworks(by, plan.Owner, [network], cancellation)
-        )
-        {
-            plan = plan with { Profile = plan.Profile with { Network = null } };
-        }
-
-        // Pictures belong to a centre, which may have deleted it.
-        if (PictureOrNull(plan.Profile.Picture) is { } id)
-        {
-            var picture = await GrainFactory.Picture(id).Get(cancellation);
-            if (picture.Value?.Owner != plan.Owner)
-            {
-                plan = plan with { Profile = plan.Profile with { Picture = null } };
-            }
-        }
-
-        return plan;
+        var current = await Read(cancellation);
+        var (plan, refusal) = current.State.PlanCopy(by, again);
+        return plan is null ? refusal! : await CreateContextReader(by).RemoveUnusableReferences(plan, cancellation);
     }
 
     private async Task<(ActivityContext Context, OrganiserCommandChecks Checks)> LoadProposalContext(
         Caller by,
-        NewActivity activity,
+        NewActivity proposal,
         CancellationToken cancellation
     )
     {
-        var profile = activity.Profile;
-        var owner = activity.Owner;
-        var context = await LoadContext(profile, [.. activity.Organisers, owner], activity.Programme, cancellation);
-        var members = await GrainFactory.MembersAmong([owner, .. activity.InviteMembers], cancellation);
-        var openNetworks = await GrainFactory.NetworkQueries.ListOpenForNews(owner, cancellation);
-        context = context with
-        {
-            OrganisersThatAreNotCentres = context.OrganisersThatAreNotCentres.RemoveAll(it =>
-                it == owner && members.Contains(it)
-            ),
-            IsOwnerMemberOrganisation = members.Contains(owner),
-            NamedMemberOrganisations = members,
-            PictureAltTextChange = await AltTextChange.Prepare(
-                GrainFactory,
-                by,
-                profile.Picture,
-                activity.PictureAlt,
-                cancellation
-            ),
-            IsVenueMissing = await IsVenueMissing(profile.Location, cancellation),
-        };
-        var partners = profile.Partners.Select(it => it.Id);
-        var checks = await LoadOrganiserCommandChecks(by, [owner, .. activity.Organisers, .. partners], cancellation);
+        var partners = proposal.Profile.Partners.Select(it => it.Id);
+        OrganisationId[] namedIds = [proposal.Owner, .. proposal.Organisers, .. partners];
+        var checks = await LoadOrganiserCommandChecks(by, namedIds, cancellation);
+        var context = await CreateContextReader(by).ReadForProposal(proposal, checks.Venues, cancellation);
+        var openNetworks = await GrainFactory.NetworkQueries.ListOpenForNews(proposal.Owner, cancellation);
         return (context, checks with { NetworksCallerMayName = openNetworks });
     }
 }

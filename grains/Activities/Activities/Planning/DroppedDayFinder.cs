@@ -4,6 +4,14 @@ namespace NetworkBackend.Activities;
 /// <param name="LosesSessions">True if one session with the course's title stands for the erased ones.</param>
 internal sealed record RestorableDay(ProgrammeDay Day, bool LosesSessions);
 
+/// <summary>Cancelled days as they were read from the history.</summary>
+/// <param name="RedactionCount">The number of the activity's erasures at that time.</param>
+internal sealed record DroppedDays(ImmutableArray<RestorableDay> Days, int RedactionCount)
+{
+    /// <summary>An erasure since the history was read may have removed the days' words.</summary>
+    public bool IsOutdatedBy(Activity activity) => activity.RedactionCount != RedactionCount;
+}
+
 /// <summary>Reads a cancelled day from a course's history. No copy is kept, so erased words cannot return.</summary>
 internal static class DroppedDayFinder
 {
@@ -15,11 +23,11 @@ internal static class DroppedDayFinder
     )
     {
         var found = await FindAll(journal, [day], cancellation);
-        return found.SingleOrDefault();
+        return found.Days.SingleOrDefault();
     }
 
     /// <summary>Those of some days that were cancelled.</summary>
-    public static async Task<ImmutableArray<RestorableDay>> FindAll(
+    public static async Task<DroppedDays> FindAll(
         IJournal<Activity, ActivityEvent> journal,
         IEnumerable<DateOnly> days,
         CancellationToken cancellation
@@ -30,7 +38,7 @@ internal static class DroppedDayFinder
         DateOnly[] wanted = [.. days.Intersect(droppedDates.Select(it => it.Day))];
         if (wanted.Length == 0)
         {
-            return [];
+            return new(Days: [], current.RedactionCount);
         }
 
         Dictionary<DateOnly, RestorableDay?> found = [];
@@ -46,7 +54,7 @@ internal static class DroppedDayFinder
             before = after;
         }
 
-        return [.. found.Values.OfType<RestorableDay>()];
+        return new([.. found.Values.OfType<RestorableDay>()], current.RedactionCount);
     }
 
     private static bool LosesDay(Activity before, Activity after, DateOnly day) =>

@@ -1,6 +1,4 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Formats.Prose;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
 
@@ -14,14 +12,14 @@ internal sealed partial class ActivityGrain : IActivityReconciling
         CancellationToken cancellation
     )
     {
-        var current = await LoadCurrent(cancellation);
-        ActivityReconciler reconciler = new(Committed, reconciliation, wanted, Clock.Now());
+        var current = await Read(cancellation);
+        ActivityReconciler reconciler = new(current.State, reconciliation, wanted, Clock.Now());
         if (reconciler.CheckCaller(command.By) is { } refusal)
         {
             return refusal;
         }
 
-        if (current is null)
+        if (!Exists)
         {
             var proposal = reconciler.ToNewActivity();
             return proposal.Succeeded
@@ -30,11 +28,7 @@ internal sealed partial class ActivityGrain : IActivityReconciling
         }
 
         // A sender that repeats itself costs no query.
-        var plan = reconciler.Plan();
-        return
-            plan.Applied.IsEmpty && reconciler.ToBookkeepingEvents(plan).IsEmpty && reconciliation.NewExternalId is null
-            ? plan.ToResult(Committed.HaltState != ActivityHaltState.None)
-            : await ChangeAsWanted(command, reconciliation, wanted, cancellation);
+        return reconciler.ResultIfUnchanged() ?? await ChangeAsWanted(command, reconciliation, wanted, cancellation);
     }
 
     public async Task<Outcome<ProgrammeComparison>> PreviewReconciliation(
@@ -44,7 +38,8 @@ internal sealed partial class ActivityGrain : IActivityReconciling
         CancellationToken cancellation
     )
     {
-        if (await LoadCurrent(cancellation) is not { } current)
+        var current = await Read(cancellation);
+        if (!Exists)
         {
             return ActivityRefusals.NotFound;
         }
@@ -62,7 +57,7 @@ internal sealed partial class ActivityGrain : IActivityReconciling
     )
     {
         var (context, checks) = await LoadProposalContext(command.By, proposal, cancellation);
-        var outcome = await RecordOrganiserCommand(command, checks, Decide, cancellation);
+        var outcome = await ExecuteAsOrganiser(command, Decide, cancellation, checks);
         return outcome.Select(_ => new Reconciled(ReconcileResult.Created, Changed: [], Waiting: []));
 
         Decision<ActivityEvent> Decide(Activity activity) =>
@@ -78,42 +73,28 @@ internal sealed partial class ActivityGrain : IActivityReconciling
         CancellationToken cancellation
     )
     {
-        var stored = ActivityValues.Of(Committed);
-        var profile = WantedActivityFields.All.ApplyAll(stored, wanted).Profile;
-        var typedReason = string.IsNullOrWhiteSpace(wanted.Reason) ? GeneralReasonIn(profile.Language) : wanted.Reason;
-        var (writtenText, refusal) = NormalisedText.Normalise(typedReason);
-        if (writtenText is null)
+        var profile = WantedActivityFields.All.ApplyAll(ActivityValues.Of(Committed), wanted).Profile;
+        var isExplained = !string.IsNullOrWhiteSpace(wanted.Reason);
+        var reason = ChangeReasons.Parse(isExplained ? wanted.Reason! : ChangeReasons.GeneralIn(profile.Language));
+        if (!reason.Succeeded)
         {
-            return refusal!;
+            return reason.Refusal;
         }
 
-        var reason = StoredTextFactory.FromBody(writtenText.Text.Trim());
         var named = ActivityChange.None with { Profile = profile, Programme = wanted.Sessions };
-        var (context, checks) = await LoadEditContext(command.By, named, stored.Profile, cancellation);
-        var plan = ReconciliationPlan.Nothing;
+        var (context, checks) = await LoadEditContext(command.By, named, cancellation);
 
-        // The reason is stored only if an event names it, or no erasure would find it.
-        var expected = Decide(Committed);
-        var texts = expected.Events.Any(it => it is ActivityReshaped) ? [reason] : ImmutableArray<StoredText>.Empty;
-        var extras = AppendExtras.None with { Texts = texts };
-        var outcome = await RecordWithCommandChecks(command, checks, Decide, extras, cancellation);
-        await DispatchOutboxWithBriefWait(outcome, cancellation);
-        return outcome.Select(it => plan.ToResult(it.State.HaltState != ActivityHaltState.None));
+        // A repeated command decides nothing, and is answered with this plan.
+        var plan = new ActivityReconciler(Committed, reconciliation, wanted, Clock.Now()).Plan();
+        var outcome = await ExecuteAsOrganiser(command, Decide, cancellation, checks);
+        return outcome.Select(it => plan.ToResult(it.State is ActivityState.Cancelled or ActivityState.Postponed));
 
         // Somebody may sign up, or staff may cancel it, while the context is loaded.
         Decision<ActivityEvent> Decide(Activity activity)
         {
             ActivityReconciler reconciler = new(activity, reconciliation, wanted, Clock.Now());
             plan = reconciler.Plan();
-            return reconciler.Decide(plan, reason, context, checks).WithExternalId(reconciliation, IdText);
+            return reconciler.Decide(plan, reason.Value, context, checks).WithExternalId(reconciliation, IdText);
         }
     }
-
-    private static string GeneralReasonIn(string language) =>
-        language switch
-        {
-            "en" => "The organiser has changed the programme.",
-            "nn" => "Arrangøren har endra programmet.",
-            _ => "Arrangøren har endret programmet.",
-        };
 }

@@ -112,6 +112,15 @@ internal sealed class ActivityReconciler(
             : ReconciliationPlan.Of(reconciliation, Compare(), changed);
     }
 
+    /// <summary>The answer to a sender that has nothing new to record; otherwise null.</summary>
+    public Reconciled? ResultIfUnchanged()
+    {
+        var plan = Plan();
+        var isUnchanged =
+            plan.Applied.IsEmpty && ToBookkeepingEvents(plan).IsEmpty && reconciliation.NewExternalId is null;
+        return isUnchanged ? plan.ToResult(activity.HaltState != ActivityHaltState.None) : null;
+    }
+
     /// <summary>The edit that gives some fields their wanted values; null if that takes none.</summary>
     public ActivityEdit? ToEdit(ImmutableArray<ProgrammeField> fields)
     {
@@ -155,7 +164,8 @@ internal sealed class ActivityReconciler(
         var edit = ToEdit(plan.Applied);
         var resumes = state is WantedState.Published or WantedState.Draft;
         var resumed = resumes ? activity.ResumeForSender(by, edit?.Change.Time, reason, now) : Decision.AlreadySo;
-        return resumed.Then(Edit).Then(FollowSignUp).Then(ChangeState).Then(_ => ToBookkeepingEvents(plan));
+        var changed = resumed.Then(Edit).Then(FollowSignUp).Then(ChangeState);
+        return changed.Then(_ => ToBookkeepingEvents(plan)).Storing(reason);
 
         Decision<ActivityEvent> Edit(ImmutableArray<ActivityEvent> events) =>
             edit is null ? Decision.AlreadySo : activity.With(events).EditForSender(edit, reason, context, checks, now);
@@ -175,7 +185,7 @@ internal sealed class ActivityReconciler(
     }
 
     /// <summary>The events that only remember what was sent, and whether people should ring first.</summary>
-    public ImmutableArray<ActivityEvent> ToBookkeepingEvents(ReconciliationPlan plan)
+    private ImmutableArray<ActivityEvent> ToBookkeepingEvents(ReconciliationPlan plan)
     {
         var wasUnconfirmed = activity.ScheduleDoubts.IsUnconfirmed;
         var isUnconfirmed = plan.LeavesUnconfirmed(reconciliation, wasUnconfirmed);

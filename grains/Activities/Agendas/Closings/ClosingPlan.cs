@@ -34,7 +34,7 @@ internal sealed class ClosingPlan(DayClosing closing, ScopedProgramme programme)
     public IEnumerable<ClosingStep> ActivityCancellations =>
         ChosenProgramme
             .DaysByActivity(OpenEntries(goesAhead: false))
-            .Select(it => ClosingStep.CancelActivity(it.Activity.Id, new(it.Days, closing.Reason ?? "")));
+            .Select(it => ClosingStep.CancelActivity(it.Activity.Id, it.Days, closing.Reason ?? ""));
 
     /// <summary>The closing itself cancels a group in the house, which then returns when the house reopens.</summary>
     public IEnumerable<ClosingStep> GroupCancellations

@@ -20,13 +20,11 @@ internal sealed record ClosingStep(string Name, Func<IGrainFactory, Command, Tas
             RefusalOf(grains.Activity(id).OverruleVenueClosing(command, day, goesOn: false, CancellationToken.None))
         );
 
-    public static ClosingStep CancelActivity(ActivityId id, DayCancellation days) =>
-        new($"cancel:{id}", (grains, command) => grains.Activity(id).CancelDays(command, days, CancellationToken.None));
+    public static ClosingStep CancelActivity(ActivityId id, ImmutableArray<DateOnly> days, string reason) =>
+        SetDays($"cancel:{id}", id, new(days, IsCancelled: true, reason));
 
-    public static ClosingStep RestoreActivity(ActivityId id, DayRestoration days) =>
-        new($"restore:{id}", (grains, command) =>
-            grains.Activity(id).RestoreDays(command, days, CancellationToken.None)
-        );
+    public static ClosingStep RestoreActivity(ActivityId id, ImmutableArray<DateOnly> days, string reason) =>
+        SetDays($"restore:{id}", id, new(days, IsCancelled: false, reason));
 
     public static ClosingStep ExemptGroup(OfferingId id, IEnumerable<ProgrammeEntry> entries, bool goesOn)
     {
@@ -51,6 +49,9 @@ internal sealed record ClosingStep(string Name, Func<IGrainFactory, Command, Tas
         new("hours", (grains, command) =>
             RefusalOf(grains.Hours(centre).ReopenDays(command, reopening, CancellationToken.None))
         );
+
+    private static ClosingStep SetDays(string name, ActivityId id, DayChange change) =>
+        new(name, (grains, command) => grains.Activity(id).SetDays(command, change, CancellationToken.None));
 
     private static ClosingStep ChangeTimes(string name, OfferingId id, TimeCancellation times) =>
         new(name, (grains, command) => grains.Offering(id).CancelTimes(command, times, CancellationToken.None));

@@ -40,7 +40,7 @@ internal sealed class ReopeningPlan(DayReopening reopening, ScopedProgramme prog
     public IEnumerable<ClosingStep> ActivityRestorations =>
         from item in ChosenProgramme.DaysByActivity(Returning)
         let words = new AnnouncementWords(item.Activity.Profile.Language)
-        select ClosingStep.RestoreActivity(item.Activity.Id, new(item.Days, words.GoesAheadOn(item.Days)));
+        select ClosingStep.RestoreActivity(item.Activity.Id, item.Days, words.GoesAheadOn(item.Days));
 
     private IEnumerable<ProgrammeEntry> Returning =>
         programme.Entries.Where(it => CanReturn(it) && _chosen.GoesAhead(it) == true);

@@ -16,13 +16,13 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
         CancellationToken cancellation
     )
     {
-        var account = await grains.Activity(id).GetWithFormatAndScheduleHistory(by, cancellation);
-        if (!account.Succeeded)
+        var found = await grains.Activity(id).GetWithScheduleHistory(by, cancellation);
+        if (!found.Succeeded)
         {
-            return account.Refusal;
+            return found.Refusal;
         }
 
-        var activity = account.Value.Activity;
+        var activity = found.Value;
         var results = await grains.Evaluation(id).GetResults(by, cancellation);
         var texts = proceedings.Parts.IsEmpty
             ? ImmutableDictionary<string, StoredText>.Empty
@@ -30,7 +30,7 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
         OrganisationId[] organisers = [activity.Owner, .. activity.Organisers.AcceptedIds];
         ActivityReport report = new(
             activity,
-            account.Value.Shapes,
+            activity.ScheduleHistory,
             [.. proceedings.Parts.Select(it => ToPartWithBody(it, texts.GetValueOrDefault(it.Stored)))],
             proceedings.Agreed,
             results.Value,

@@ -121,10 +121,10 @@ internal static class ActivityHits
             return [];
         }
 
-        var account = await search
+        var found = await search
             .Grains.Activity(activity.Id)
-            .GetWithFormatAndScheduleHistory(Caller.Public, search.Cancellation);
-        return [.. (account.Value?.Shapes ?? []).Select(it => it.Reason).OfType<string>()];
+            .GetWithScheduleHistory(Caller.Public, search.Cancellation);
+        return [.. (found.Value?.ScheduleHistory ?? []).Select(it => it.Reason).OfType<string>()];
     }
 
     private static IEnumerable<string> PassagesIn(ActivityView activity) =>

@@ -82,15 +82,15 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
         await Refused("activity.no_such_house", Activity.Edit(ByEditor(), basedOn: null, change, default));
         await Refused(
             "text.too_long",
-            Activity.EditWithFormatAndSchedule(ByEditor(), basedOn: null, wordy, unexplained, default)
+            Activity.Edit(ByEditor(), basedOn: null, wordy with { Shape = unexplained }, default)
         );
         await Refused(
             "activity.no_reason",
-            Activity.EditWithFormatAndSchedule(ByEditor(), basedOn: null, change, unexplained, default)
+            Activity.Edit(ByEditor(), basedOn: null, change with { Shape = unexplained }, default)
         );
         await Refused(
             "activity.no_such_house",
-            Activity.EditWithFormatAndSchedule(ByEditor(), basedOn: null, change, cancellation, default)
+            Activity.Edit(ByEditor(), basedOn: null, change with { Shape = cancellation }, default)
         );
     }
 

@@ -101,7 +101,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
         var oneSeat = ActivityChange.None with { Pools = new(new(1, []), Digital: null, SharesUntil: null) };
         var shape = Activities.Example.To(ActivityShape.Physical);
 
-        var outcome = (await Grain.PreviewEffectOnParticipants(old, oneSeat, shape, default)).Value!;
+        var outcome = (await Grain.PreviewEdit(old, oneSeat with { Shape = shape }, default)).Value!;
 
         AffectedPeople unnamed = new(outcome.Activity, outcome.Affected, ToEmail: [], ToCall: [], CanSendMail: true);
         ChangePreview preview = new(outcome.Activity, outcome, unnamed, TypedReason: "");

@@ -12,8 +12,7 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter, 
     private static readonly string[] commands =
     [
         "ExemptFromClosing",
-        "CancelDays",
-        "RestoreDays",
+        "SetDays",
         "GoOn",
         "CancelTimes",
         "OverruleVenueClosing",

@@ -88,7 +88,8 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
     {
         var request = edit.MergedRequest;
         var grain = grains.Activity(activity.Id);
-        var (change, shape) = submitted.ToActivityAndShapeChanges(activity);
+        var change = submitted.ToChange(activity);
+        var shape = change.Shape!;
         var resumes =
             IsPostponedOrCancelled(activity) && shape.To is not (ActivityShape.Postponed or ActivityShape.Cancelled);
 
@@ -98,7 +99,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
             && request.FieldsBeforeMerge?["versjon"].ToString() != $"{activity.Revision}";
         if (ChangeQuestion.NeedsAnswer(request) || (resumes && isOutdated))
         {
-            var preview = await grain.PreviewEffectOnParticipants(request.By, change, shape, cancellation);
+            var preview = await grain.PreviewEdit(request.By, change, cancellation);
             var halts = request.PressedButton is ActivityButtons.Cancel or ActivityButtons.Postpone;
             if (halts || resumes || preview.Value is { Affected.IsEmpty: false })
             {
@@ -106,18 +107,12 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
             }
         }
 
-        var saved = await grain.EditWithFormatAndSchedule(
-            request.CreateCommand(),
-            edit.ExpectedVersion,
-            change,
-            shape,
-            cancellation
-        );
+        var saved = await grain.Edit(request.CreateCommand(), edit.ExpectedVersion, change, cancellation);
         if (saved.Refusal?.Code == "activity.no_reason")
         {
             // Somebody can have signed up since the preview.
             request = request.WithError(saved.Refusal);
-            return await (await grain.PreviewEffectOnParticipants(request.By, change, shape, cancellation)).Then(Ask);
+            return await (await grain.PreviewEdit(request.By, change, cancellation)).Then(Ask);
         }
 
         return await saved.Then(it => RedirectAfterSaving(request, it, cancellation));

@@ -136,7 +136,7 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
         return CourseDates.RepeatOnDates(once, Request);
     }
 
-    public (ActivityChange Change, ScheduleChange Shape) ToActivityAndShapeChanges(ActivityView storedActivity)
+    public ActivityChange ToChange(ActivityView storedActivity)
     {
         ScheduleChange shape = new(
             RequestedShape,
@@ -153,6 +153,7 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
         };
         var change = ActivityChange.None with
         {
+            Shape = shape,
             Profile = Profile with { Picture = Profile.Picture ?? new PictureId("") },
             Programme = Schedule.ReadProgramme().Sessions,
             Organisers = Request.TickedCentres("spor"),
@@ -174,16 +175,16 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
             && shape.To is ActivityShape.Cancelled or ActivityShape.Postponed
         )
         {
-            return (change, shape);
+            return change;
         }
 
         change = change with { Pools = ActivitySeats.ReadChangedSeatPlan(Request, storedActivity, Format) };
         if (Schedule.AreTimesAnnounced || Schedule.IsCourse)
         {
-            return (change, Schedule.ApplyNewTimesToChange(shape));
+            return change with { Shape = Schedule.ApplyNewTimesToChange(shape) };
         }
 
-        return (Schedule.IsChanged ? change with { Time = Schedule.TimeOrExpectedYear } : change, shape);
+        return Schedule.IsChanged ? change with { Time = Schedule.TimeOrExpectedYear } : change;
     }
 
     private ActivityProfile ReadProfile()

@@ -1,0 +1,39 @@
+using NetworkBackend.Agendas;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>Follows the changes of an activity's house and offering.</summary>
+internal sealed partial class ActivityGrain : IActivityFollowing
+{
+    public async Task ApplyVenueOrOfferingChange(Command command, WatchedChange change, CancellationToken cancellation)
+    {
+        var prepared = await PrepareWatchedChange(change, cancellation);
+        await Execute(
+            command,
+            it => prepared.Decide(it, Clock.Now()),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand | CommandOptions.WaitsForOutbox
+        );
+    }
+
+    public async Task<AffectedActivity> PreviewVenueOrOfferingChange(
+        Caller by,
+        WatchedChange change,
+        CancellationToken cancellation
+    )
+    {
+        var prepared = await PrepareWatchedChange(change, cancellation);
+        var outcome = await Get(by, cancellation);
+        var affected = await AffectedParticipants(prepared.Decide(Committed, Clock.Now()).Events, cancellation);
+        var isHidden = outcome.Value is { IsUnlisted: true } && !Committed.OwnerAndAcceptedCentres.Any(by.MayReadFor);
+        return new(isHidden ? null : outcome.Value, affected);
+    }
+
+    private async Task<PreparedWatchedChange> PrepareWatchedChange(WatchedChange change, CancellationToken cancellation)
+    {
+        var venues = await LoadVenueLookup(cancellation);
+        var days = PreparedWatchedChange.DaysThatMayReturn(Committed, change);
+        var dropped = await DroppedDayFinder.FindAll(Journal, days, cancellation);
+        return new(change, venues, dropped, lastRestore.IsUnfinished);
+    }
+}
