@@ -79,6 +79,8 @@ internal sealed partial class ConsultationGrain(
         base.OnCommitted(decision);
     }
 
+    protected override Task Deliver(long version, string message) => outbox.Deliver(Id, Journal, version, message);
+
     private async Task<ConsultationView> BuildView(
         Versioned<Consultation> current,
         Caller by,
@@ -90,8 +92,6 @@ internal sealed partial class ConsultationGrain(
         Caller by,
         CancellationToken cancellation
     ) => views.BuildView(Id, current, by, cancellation);
-
-    protected override Task Deliver(long version, string message) => outbox.Deliver(Id, Journal, version, message);
 
     private ResponseWorkContext WorkContextFor(Consultation state, Command command) =>
         state.WorkContextFor(command.By, Clock.Now());

@@ -104,8 +104,4 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
             ? new(text.Body, earlierHash!, found, NewText: null)
             : new(text.Body, text.Hash, found, ConsultationSearch.WithTerms(text));
     }
-
-    /// <summary>The text that a signature covers: the section's title and body.</summary>
-    private async Task<string> ReadTextCoveredBySignature(Section section, CancellationToken cancellation) =>
-        $"{section.Title}\n\n{await texts.ReadText(section.Stored, cancellation)}";
 }
