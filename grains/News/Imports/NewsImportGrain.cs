@@ -91,7 +91,7 @@ internal sealed partial class NewsImportGrain(
     public Task WithdrawItem(Command command, UpdateId update, bool isComment, CancellationToken cancellation) =>
         isComment
             ? GrainFactory.Update(update).Withdraw(command, WithdrawalReasons.Comment, cancellation)
-            : GrainFactory.Update(update).WithdrawMissingPost(command, cancellation);
+            : GrainFactory.Update(update).WithdrawRemovedPost(command, PostRemoval.MissingFromSource, cancellation);
 
     public async Task MergeDuplicates(CancellationToken cancellation)
     {

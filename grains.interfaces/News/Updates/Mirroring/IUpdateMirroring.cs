@@ -11,7 +11,7 @@ public interface IUpdateMirroring : IGrainWithStringKey
     /// or merged update is never restored. An edited update is hidden if the item has lost words that it still has.
     /// Only the centre's import grain calls it. Idempotent.
     /// </summary>
-    /// <param name="news">The feed's reader has cleaned its links, and the intake knows it by its hash.</param>
+    /// <param name="news">The feed's reader has cleaned its links, and the import knows it by its hash.</param>
     [Alias("import")]
     Task<Outcome<UpdateView>> Import(Command command, [Verbatim] ImportedNews news, CancellationToken cancellation);
 
@@ -22,11 +22,11 @@ public interface IUpdateMirroring : IGrainWithStringKey
     Task<bool> CanImportPictures(CancellationToken cancellation);
 
     /// <summary>
-    /// Withdraws an imported update that its website no longer shows, until it is imported again. Only its source calls
-    /// it. Idempotent.
+    /// Withdraws an update whose post its website has removed, until that is imported or mirrored again. Only the
+    /// owner's import grain calls it. Idempotent.
     /// </summary>
-    [Alias("withdraw-missing-post")]
-    Task<Outcome<UpdateView>> WithdrawMissingPost(Command command, CancellationToken cancellation);
+    [Alias("withdraw-removed-post")]
+    Task<Outcome<UpdateView>> WithdrawRemovedPost(Command command, PostRemoval removal, CancellationToken cancellation);
 
     /// <summary>
     /// Creates or corrects the update from a post of another website, unless staff have taken it over. Idempotent.
@@ -69,18 +69,14 @@ public interface IUpdateMirroring : IGrainWithStringKey
 
     /// <summary>
     /// Gives an existing update a mirror's id, instead of any earlier one, unless its texts are erased. A new update
-    /// with that external id would have been <paramref name="derived"/>. Only the owner's intake calls it.
+    /// with that external id would have been <paramref name="derived"/>. Only the owner's import grain calls it.
     /// </summary>
     [Alias("assign-external-id")]
     Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation);
 
-    /// <summary>Withdraws a mirrored update until it is mirrored again. Idempotent.</summary>
-    [Alias("withdraw-mirrored-post")]
-    Task<Outcome<UpdateView>> WithdrawMirroredPost(Command command, CancellationToken cancellation);
-
     /// <summary>
     /// Records a mirrored post without its words: as merged into an update that staff wrote, or as withdrawn if
-    /// <paramref name="into"/> is null. Only the owner's intake calls it. It does nothing if the update exists.
+    /// <paramref name="into"/> is null. Only the owner's import grain calls it. It does nothing if the update exists.
     /// </summary>
     [Alias("suppress-mirrored-post")]
     Task SuppressMirroredPost(OrganisationId owner, string externalId, UpdateId? into, CancellationToken cancellation);
@@ -92,7 +88,17 @@ public interface IUpdateMirroring : IGrainWithStringKey
     [Alias("merge-into-own-update")]
     Task<Outcome<UpdateView>> MergeIntoOwnUpdate(Command command, UpdateId into, CancellationToken cancellation);
 
-    /// <summary>Merges it into another copy of the same post. Only the owner's intake calls it. Idempotent.</summary>
+    /// <summary>Merges it into another copy of its post. Only the owner's import grain calls it. Idempotent.</summary>
     [Alias("merge-copy")]
     Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation);
+}
+
+/// <summary>How the server learned that a website has removed a post.</summary>
+public enum PostRemoval
+{
+    /// <summary>A poll of its source no longer found it.</summary>
+    MissingFromSource,
+
+    /// <summary>The program that mirrors it has deleted it.</summary>
+    DeletedByMirror,
 }

@@ -122,6 +122,13 @@ internal sealed record PostHistory
         };
     }
 
+    /// <summary>True if staff have the last word, the post has an erased text, or it is a draft that must wait.</summary>
+    public bool IgnoresMirroredPost(ExternalPost post)
+    {
+        var isHeldBack = !post.Draft.Publish && !AcceptsChangesFromDraftPost;
+        return Update.ShouldIgnoreMirroredPost(post) || !CanBeOverwrittenByMirror || isHeldBack;
+    }
+
     /// <summary>True if something has happened since that could change what a writer may do.</summary>
     public bool IsOutdatedBy(Update current) =>
         current.WriteCount != Update.WriteCount

@@ -13,6 +13,8 @@ namespace NetworkBackend.Updates;
 /// </remarks>
 internal sealed partial record Update
 {
+    private static readonly StoredText passwordReason = StoredTextFactory.FromBody(WithdrawalReasons.Password);
+
     /// <summary>True if its source has more pictures than were copied.</summary>
     public bool LacksPictures { get; init; }
 
@@ -53,6 +55,23 @@ internal sealed partial record Update
     public bool TakesImportedPictures() =>
         State == UpdateState.Unknown || (ImportOrigin is not null && !HasEnded && ImportedPictures.TakesNewPictures());
 
+    /// <summary>Imports an item, and stores only the texts that the update takes. Any other could never be erased.</summary>
+    public Decision<UpdateEvent> Import(HashedNews item, bool hasErasedPicture, DateTimeOffset now)
+    {
+        var decision = Import(item.News, item.From, item.Hashes, now, hasErasedPicture);
+        var after = With(decision.Events);
+        string?[] taken =
+        [
+            after.ReasonHash,
+            after.ImportOrigin?.LinkHash,
+            after.Hashes.Attached,
+            .. after.UnredactedTexts.Select(it => it.Hash),
+            .. after.Hashes.CaptionHashes(),
+        ];
+        StoredText[] offered = [.. item.Texts, passwordReason, ComparisonReason];
+        return decision.Storing(offered.Where(it => taken.Contains(it.Hash)));
+    }
+
     /// <summary>
     /// Imports an item, or its new version. The first version is published unless it is held; later ones are revisions.
     /// Updates that staff have withdrawn, merged or erased are not changed, and neither are texts that they edited. If
@@ -81,7 +100,7 @@ internal sealed partial record Update
 
         if (news.IsProtected)
         {
-            return WithdrawForPassword(StoredTextFactory.FromBody(WithdrawalReasons.Password).Hash, now);
+            return WithdrawForPassword(passwordReason.Hash, now);
         }
 
         var origin = IsLinkErased ? new ImportedFrom(from.Source, LinkHash: null, from.Said) : from;

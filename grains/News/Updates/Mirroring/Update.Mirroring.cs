@@ -18,6 +18,8 @@ namespace NetworkBackend.Updates;
 /// </remarks>
 internal sealed partial record Update
 {
+    private static readonly StoredText removedAtSourceReason = StoredTextFactory.FromBody(WithdrawalReasons.AtSource);
+
     /// <summary>True if no program can mirror a post into it.</summary>
     [JsonIgnore]
     public bool IsLockedAgainstMirroring =>
@@ -46,10 +48,27 @@ internal sealed partial record Update
         history.CanBeOverwrittenByExport ? null : UpdateRefusals.WrittenMeanwhile;
 
     /// <summary>Gives an existing update the id of the mirrored post that it was recognised as.</summary>
-    public Decision<UpdateEvent> AssignExternalId(PostHistory history, string externalIdHash, UpdateId alias) =>
-        history.IsOutdatedBy(this)
-            ? UpdateRefusals.WrittenMeanwhile
-            : new ExternalIdAssigned(externalIdHash) { Alias = alias, Locked = !history.CanBeOverwrittenByMirror };
+    /// <param name="externalId">The <see cref="StorableExternalId"/>, salted.</param>
+    public Decision<UpdateEvent> AssignExternalId(PostHistory history, StoredText externalId, UpdateId alias)
+    {
+        if (history.Update.UnredactedTexts.IsEmpty)
+        {
+            // The id can contain the erased title.
+            return Decision.AlreadySo;
+        }
+
+        if (history.IsOutdatedBy(this))
+        {
+            return UpdateRefusals.WrittenMeanwhile;
+        }
+
+        ExternalIdAssigned assigned = new(externalId.Hash) { Alias = alias, Locked = !history.CanBeOverwrittenByMirror };
+        return Decision.Of<UpdateEvent>(assigned).Storing(externalId);
+    }
+
+    /// <summary>Empty if an erased address would come back as the id. The alias still leads to the update.</summary>
+    public string StorableExternalId(string externalId) =>
+        IsLinkErased && OriginalLinks.IsAddress(externalId, links: []) ? "" : externalId;
 
     public static Decision<UpdateEvent> RecordExternalIdIfGiven(string? externalIdHash) =>
         externalIdHash is null ? Decision.AlreadySo : new ExternalIdAssigned(externalIdHash);
@@ -143,19 +162,26 @@ internal sealed partial record Update
     /// <summary>
     /// Also withdraws what staff have edited: a post is often deleted because somebody in it has asked for that.
     /// </summary>
-    public Decision<UpdateEvent> WithdrawAtSource(Caller by, string reasonHash, DateTimeOffset now) =>
-        State switch
-        {
-            _ when CheckCanMirror(by) is { } refusal => refusal,
-            UpdateState.Withdrawn or UpdateState.Deleted when !AwaitsComparison => Decision.AlreadySo,
-            _ => new UpdateWithdrawn(reasonHash, now, AtSource: true),
-        };
+    public Decision<UpdateEvent> WithdrawRemovedPost(Caller by, PostRemoval removal, DateTimeOffset now)
+    {
+        var withdrawal =
+            removal == PostRemoval.MissingFromSource
+                ? WithdrawForAbsence(removedAtSourceReason.Hash, now)
+                : WithdrawAtSource(by, removedAtSourceReason.Hash, now);
+        return withdrawal.Storing(removedAtSourceReason);
+    }
 
     /// <summary>No later export undoes this, because it may be an older file.</summary>
-    public Decision<UpdateEvent> WithdrawPrivatePost(PostHistory history, string reasonHash, DateTimeOffset now) =>
-        history.TextWrittenBy != PostWriter.Staff && MayShowText
-            ? new UpdateWithdrawn(reasonHash, now, AtSource: true)
-            : Decision.AlreadySo;
+    public Decision<UpdateEvent> WithdrawPrivatePost(PostHistory history, DateTimeOffset now)
+    {
+        if (history.TextWrittenBy == PostWriter.Staff || !MayShowText)
+        {
+            return Decision.AlreadySo;
+        }
+
+        UpdateWithdrawn withdrawn = new(removedAtSourceReason.Hash, now, AtSource: true);
+        return Decision.Of<UpdateEvent>(withdrawn).Storing(removedAtSourceReason);
+    }
 
     public Decision<UpdateEvent> MergeCopy(UpdateViewer viewer, UpdateId into, DateTimeOffset now) =>
         State switch
@@ -163,6 +189,14 @@ internal sealed partial record Update
             _ when CheckEditorOfOwner(viewer) is { } refusal => refusal,
             UpdateState.Withdrawn or UpdateState.Merged => Decision.AlreadySo,
             _ => new UpdateMerged(into, now),
+        };
+
+    private Decision<UpdateEvent> WithdrawAtSource(Caller by, string reasonHash, DateTimeOffset now) =>
+        State switch
+        {
+            _ when CheckCanMirror(by) is { } refusal => refusal,
+            UpdateState.Withdrawn or UpdateState.Deleted when !AwaitsComparison => Decision.AlreadySo,
+            _ => new UpdateWithdrawn(reasonHash, now, AtSource: true),
         };
 
     private static UpdateEvent MarkEditAsFromSource(UpdateEvent change) =>

@@ -1,4 +1,3 @@
-using NetworkBackend.Html;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Texts;
 
@@ -7,66 +6,50 @@ namespace NetworkBackend.Updates;
 /// <summary>Updates that follow a post of another website.</summary>
 internal sealed partial class UpdateGrain : IUpdateMirroring
 {
-    private static readonly StoredText passwordReason = StoredTextFactory.FromBody(WithdrawalReasons.Password);
-
     public async Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
     {
         await BlockReimportOfRemovedPost(news.Owner, sentTexts: [], news.Source, externalId: null, cancellation);
-        var (hashes, storedTexts) = await HashImportedContent(news, cancellation);
-        var link = news.Link is null ? null : StoredTextFactory.FromBody(news.Link);
-        ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0]);
-        var copies = Committed.ImportedPictures.Copies.Select(it => it.Id);
-        var erased = await lookup.MissingPictures(news.Owner, copies, cancellation);
+        var hashed = await HashNews(news, cancellation);
+        var hasErasedPicture = await HasErasedImportedPicture(news.Owner, cancellation);
         active.MarkUsedAndEvictOldest();
-        var outcome = await RecordAndErase(
+        return await Execute(
             command,
-            it => it.Import(news, from, hashes, Clock.Now(), hasErasedPicture: !erased.IsEmpty),
-            Plan,
-            it => it.PlanningBasis,
-            cancellation
+            update => update.Import(hashed, hasErasedPicture, Clock.Now()),
+            LoadView,
+            cancellation,
+            CommandOptions.SkipsEmptyCommand,
+            erasure: new(PlanComparison, BasisOf: it => it.PlanningBasis)
         );
-        return await ToViewOutcome(command, outcome, cancellation);
 
-        // Stores only the texts that the update takes. Any other could never be erased.
-        async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
+        async Task<Decision<UpdateEvent>> PlanComparison(Update before, ImmutableArray<UpdateEvent> events)
         {
-            var after = before.With(events);
-            string?[] taken =
-            [
-                after.ReasonHash,
-                after.ImportOrigin?.LinkHash,
-                after.Hashes.Attached,
-                .. after.UnredactedTexts.Select(it => it.Hash),
-                .. after.Hashes.CaptionHashes(),
-            ];
-            StoredText?[] offered = [.. storedTexts, link, passwordReason, Update.ComparisonReason];
-            var texts = offered.OfType<StoredText>().Where(it => taken.Contains(it.Hash));
             if (!before.MustBeComparedWith(news))
             {
-                return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents with { Texts = [.. texts] });
+                return Decision.AlreadySo;
             }
 
             var postHistory = await lookup.LoadPostHistory(Id, cancellation);
-            var plan = await originals.PlanComparison(postHistory, after, OriginalOf(news), cancellation);
-            return new(plan, AppendExtras.SkipIfNoEvents with { Texts = [.. texts] });
+            return await originals.PlanComparison(postHistory, before.With(events), news.ToOriginal(), cancellation);
         }
     }
 
     public async Task<bool> CanImportPictures(CancellationToken cancellation)
     {
-        DeactivateSoonIfUnknown();
-        var update = Committed;
-        var copies = update.ImportedPictures.Copies.Select(it => it.Id);
-        return update.TakesImportedPictures()
-            && (await lookup.MissingPictures(update.Owner, copies, cancellation)).IsEmpty;
+        var (update, _) = await Read(cancellation);
+        return update.TakesImportedPictures() && !await HasErasedImportedPicture(update.Owner, cancellation);
     }
 
-    public Task<Outcome<UpdateView>> WithdrawMissingPost(Command command, CancellationToken cancellation)
-    {
-        var reason = StoredTextFactory.FromBody(WithdrawalReasons.AtSource);
-        var extras = AppendExtras.SkipIfNoEvents with { Texts = [reason] };
-        return RecordAndView(command, (it, _) => it.WithdrawForAbsence(reason.Hash, Clock.Now()), extras, cancellation);
-    }
+    public Task<Outcome<UpdateView>> WithdrawRemovedPost(
+        Command command,
+        PostRemoval removal,
+        CancellationToken cancellation
+    ) =>
+        Execute(
+            command,
+            (update, viewer) => update.WithdrawRemovedPost(viewer.By, removal, Clock.Now()),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
+        );
 
     public async Task<Outcome<ExternalUpdate>> MirrorExternalPost(
         Command command,
@@ -74,7 +57,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         CancellationToken cancellation
     )
     {
-        DeactivateSoonIfUnknown();
+        await Read(cancellation);
         if (Update.CheckCanMirror(command.By, post.Draft.Owner) is { } refusal)
         {
             return refusal;
@@ -82,12 +65,12 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
 
         // Releases before 0.7.0 stored a text as it was sent, so it can have been erased in either form.
         var sentPost = post;
-        post = WithAbsoluteLinks(sentPost);
+        post = sentPost.WithAbsoluteLinks();
         var texts = post.Draft.Content.Texts.AddRange(sentPost.Draft.Content.Texts);
         await BlockReimportOfRemovedPost(post.Draft.Owner, texts, source: null, post.ExternalId, cancellation);
         for (var attempt = 0; attempt < OptimisticWrite.MaxAttempts; attempt++)
         {
-            await Journal.WaitForCommitsInFlight(cancellation);
+            await Read(cancellation);
             var outcome = Exists
                 ? await TryCorrectFromPost(command, post, sentPost, cancellation)
                 : await TryCreateFromPost(command, post, cancellation);
@@ -106,14 +89,15 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         CancellationToken cancellation
     )
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        var history = await lookup.LoadPostHistory(Id, cancellation);
-        if (Update.CheckExportMayOverwrite(history) is { } refusal)
+        await Read(cancellation);
+        var postHistory = await lookup.LoadPostHistory(Id, cancellation);
+        if (Update.CheckExportMayOverwrite(postHistory) is { } refusal)
         {
             return refusal;
         }
 
-        return (await TryReviseFromPost(command, change, history, PostWriter.Export, cancellation)).Outcome;
+        var attempt = await TryReviseFromPost(command, change, postHistory, PostWriter.Export, cancellation);
+        return attempt.Outcome;
     }
 
     public Task HideIfCutInWordPressExport(UpdateContent post, bool knowsPictures, CancellationToken cancellation) =>
@@ -121,58 +105,32 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
 
     public async Task<bool> WithdrawPrivatePost(CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
+        await Read(cancellation);
         var postHistory = await lookup.LoadPostHistory(Id, cancellation);
-        var reason = StoredTextFactory.FromBody(WithdrawalReasons.AtSource);
-        var outcome = await Record(
+        var outcome = await Execute(
             CommandOfOwner("withdraw-private"),
-            it => it.WithdrawPrivatePost(postHistory, reason.Hash, Clock.Now()),
-            AppendExtras.SkipIfNoEvents with
-            {
-                Texts = [reason],
-            },
-            cancellation
+            update => update.WithdrawPrivatePost(postHistory, Clock.Now()),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
         );
         return outcome.Position > 0;
     }
 
     public async Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        var history = await lookup.LoadPostHistory(Id, cancellation);
-        if (history.Update.UnredactedTexts.IsEmpty)
-        {
-            // The id can contain the erased title.
-            return;
-        }
-
-        // The address would come back as the id. The alias still leads to the update.
-        var isErasedAddress = history.Update.IsLinkErased && OriginalLinks.IsAddress(externalId, links: []);
-        var identity = StoredTextFactory.ToSalted(isErasedAddress ? "" : externalId);
-        var extras = AppendExtras.SkipIfNoEvents with { Texts = [identity] };
-        Command command = new(by, $"{Id}:assign:{Guid.CreateVersion7()}", Fingerprint: "");
-        var outcome = await Record(
-            command,
-            it => it.AssignExternalId(history, identity.Hash, derived),
-            extras,
-            cancellation
+        await Read(cancellation);
+        var postHistory = await lookup.LoadPostHistory(Id, cancellation);
+        var identity = StoredTextFactory.ToSalted(postHistory.Update.StorableExternalId(externalId));
+        var outcome = await Execute(
+            new Command(by, $"{Id}:assign:{Guid.CreateVersion7()}", Fingerprint: ""),
+            update => update.AssignExternalId(postHistory, identity, derived),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
         );
         if (!outcome.Succeeded)
         {
             throw StorageException.Contended();
         }
-    }
-
-    public Task<Outcome<UpdateView>> WithdrawMirroredPost(Command command, CancellationToken cancellation)
-    {
-        var reason = StoredTextFactory.FromBody(WithdrawalReasons.AtSource);
-        var extras = AppendExtras.SkipIfNoEvents with { Texts = [reason] };
-        return RecordAndView(
-            command,
-            (it, viewer) => it.WithdrawAtSource(viewer.By, reason.Hash, Clock.Now()),
-            extras,
-            cancellation
-        );
     }
 
     public Task SuppressMirroredPost(
@@ -213,35 +171,16 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         var owner = Committed.Owner;
         var isOfTheCentre =
             twin is { State: UpdateState.Published, Imported: null } && twin.Centres.Any(it => it.Id == owner);
-        return await RecordAndView(
-            command,
-            (it, viewer) => it.Merge(viewer, into, isOfTheCentre, Clock.Now()),
-            AppendExtras.None,
-            cancellation
-        );
+        return await Execute(command, (it, viewer) => it.Merge(viewer, into, isOfTheCentre, Clock.Now()), cancellation);
     }
 
     public Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation) =>
-        RecordAndView(
+        Execute(
             command,
-            (it, viewer) => it.MergeCopy(viewer, into, Clock.Now()),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
+            (update, viewer) => update.MergeCopy(viewer, into, Clock.Now()),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
         );
-
-    private async Task<Outcome<ExternalUpdate>> GetMirroredPost(Caller by, CancellationToken cancellation)
-    {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        DeactivateSoonIfUnknown();
-        var durable = Journal.LastCommit;
-        if (durable.State.CheckCanMirror(by) is { } refusal)
-        {
-            return refusal;
-        }
-
-        var view = await history.LoadViewForCaller(Id, durable, by, cancellation);
-        return new ExternalUpdate(view, durable.State.IsLockedAgainstMirroring, Result: null);
-    }
 
     /// <summary>
     /// The command of an editor without a person, because a restore does not repeat the server's own.
@@ -249,63 +188,37 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
     private Command CommandOfOwner(string operation) =>
         new(Committed.SystemEditor, $"{Id}:{operation}:{Guid.CreateVersion7()}", Fingerprint: "");
 
-    private static ReadOriginal OriginalOf(ImportedNews news)
-    {
-        // Words that have become a caption are still on the website.
-        var photos = (news.Photos ?? []).Select(it => new UpdatePicture(it.Id, it.Caption));
-        var reading = news.InPlaceOf is null ? news.Reading : news.Reading with { IsRepeated = true };
-        return new(PostWriter.Source, PostWords.ContentOf([news.Text]).WithPictures(photos)) { Reading = reading };
-    }
-
     private async Task CompareWithOriginal(ReadOriginal original, CancellationToken cancellation)
     {
-        await RecordAndErase(
+        await Execute(
             CommandOfOwner("compare"),
             _ => Decision.AlreadySo,
-            Plan,
-            it => it.PlanningBasis,
-            cancellation
+            cancellation,
+            CommandOptions.SkipsEmptyCommand,
+            erasure: new(PlanComparison, BasisOf: it => it.PlanningBasis)
         );
 
-        async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
+        async Task<Decision<UpdateEvent>> PlanComparison(Update before, ImmutableArray<UpdateEvent> events)
         {
             var postHistory = await lookup.LoadPostHistory(Id, cancellation);
             return postHistory.HasStoppedFollowing
-                ? new(
-                    await originals.PlanComparison(postHistory, before, original, cancellation),
-                    AppendExtras.SkipIfNoEvents
-                )
-                : new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
+                ? await originals.PlanComparison(postHistory, before, original, cancellation)
+                : Decision.AlreadySo;
         }
     }
 
-    /// <summary>A caption that is unchanged, or not known to the source, keeps its hash.</summary>
-    private async Task<(ContentHashes Hashes, ImmutableArray<StoredText> Texts)> HashImportedContent(
-        ImportedNews news,
-        CancellationToken cancellation
-    )
+    private async Task<HashedNews> HashNews(ImportedNews news, CancellationToken cancellation)
     {
-        var gallery = Journal.LastCommit.State.Hashes.Gallery ?? [];
-        var shown = gallery.IsEmpty ? [] : (await history.CurrentContent(cancellation)).Gallery;
-        var photos = news.Photos ?? (news.Picture is { } only ? [new ImportedPhoto(only, Caption: null)] : []);
-        var pictures = photos.Select(photo => new UpdatePicture(
-            photo.Id,
-            photo.Caption ?? shown.FirstOrDefault(it => it.Id == photo.Id)?.Caption
-        ));
-        UpdateContent content = new([news.Text], Topics: [], Tags: [], Networks: []) { Media = news.Media };
-        return UpdateTexts.ToHashesAndTexts(content.WithPictures(pictures), shown.Zip(gallery));
+        var hashes = Committed.Hashes;
+        var shown = hashes.Gallery is { IsEmpty: false } ? (await history.CurrentContent(cancellation)).Gallery : [];
+        return HashedNews.Of(news, shown, hashes);
     }
 
-    private static ExternalPost WithAbsoluteLinks(ExternalPost post)
+    private async Task<bool> HasErasedImportedPicture(OrganisationId owner, CancellationToken cancellation)
     {
-        var content = post.Draft.Content;
-        var texts = content.Texts.Select(it =>
-            it with
-            {
-                Body = RelativeLinks.MakeAbsolute(it.Body, content.OriginalUrl),
-            }
-        );
-        return post with { Draft = post.Draft with { Content = content with { Texts = [.. texts] } } };
+        var copies = Committed.ImportedPictures.Copies.Select(it => it.Id);
+        var erased = await lookup.MissingPictures(owner, copies, cancellation);
+        return !erased.IsEmpty;
     }
 
     /// <returns>Null if a concurrent request was first.</returns>
@@ -320,17 +233,13 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
             return refusal;
         }
 
-        var draft = post.Draft;
-        var externalId = post.ExternalId;
-        var isLinkErased = await WasLinkErasedBeforeRestore(cancellation);
-        if (isLinkErased)
+        if (await WasLinkErasedBeforeRestore(cancellation))
         {
-            externalId = OriginalLinks.IsAddress(externalId, [draft.Content.OriginalUrl ?? ""]) ? "" : externalId;
-            draft = draft with { Content = draft.Content with { OriginalUrl = null } };
+            post = post.WithoutOriginalLink();
         }
 
-        var identity = StoredTextFactory.ToSalted(externalId);
-        var created = await CreateDraft(command, draft, source: null, cancellation, identity);
+        var identity = StoredTextFactory.ToSalted(post.ExternalId);
+        var created = await CreateDraft(command, post.Draft, source: null, cancellation, identity);
         return created.Refusal == UpdateRefusals.Exists
             ? null
             : created.Select(it => new ExternalUpdate(it, IsLocked: false, MirrorResult.Created));
@@ -346,35 +255,36 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
     {
         await RepeatLinkErasureLostInRestore(cancellation);
         var version = Journal.LastCommit.Version;
-        var history = await lookup.LoadPostHistory(Id, cancellation);
-        var before = history.Update;
-        var isHeldBack = !post.Draft.Publish && !history.AcceptsChangesFromDraftPost;
-        if (
-            before.ShouldIgnoreMirroredPost(post)
-            || before.ShouldIgnoreMirroredPost(sentPost)
-            || !history.CanBeOverwrittenByMirror
-            || isHeldBack
-        )
+        var postHistory = await lookup.LoadPostHistory(Id, cancellation);
+        if (postHistory.IgnoresMirroredPost(post) || postHistory.IgnoresMirroredPost(sentPost))
         {
-            // The request is not recorded, because even its fingerprint would be a digest of erased content.
-            ReadOriginal original = new(PostWriter.Mirror, post.Draft.Content)
-            {
-                KnowsPictures = post.Conflicting is null,
-            };
-            await CompareWithOriginal(original, cancellation);
-            var current = await GetMirroredPost(command.By, cancellation);
-            return current.Select(it => it with { Result = MirrorResult.Ignored });
+            return await CompareIgnoredPost(command.By, post, cancellation);
         }
 
-        var (revised, isOutdated) = await TryReviseFromPost(
-            command,
-            before.ChangeNeededToMatchPost(post),
-            history,
-            PostWriter.Mirror,
-            cancellation
-        );
+        var change = postHistory.Update.ChangeNeededToMatchPost(post);
+        var (revised, isOutdated) = await TryReviseFromPost(command, change, postHistory, PostWriter.Mirror, cancellation);
         var result = revised.Value?.Version > version ? MirrorResult.Changed : MirrorResult.Unchanged;
         return isOutdated ? null : revised.Select(it => new ExternalUpdate(it, IsLocked: false, result));
+    }
+
+    /// <summary>The request is not recorded, because even its fingerprint would be a digest of erased content.</summary>
+    private async Task<Outcome<ExternalUpdate>> CompareIgnoredPost(
+        Caller by,
+        ExternalPost post,
+        CancellationToken cancellation
+    )
+    {
+        ReadOriginal original = new(PostWriter.Mirror, post.Draft.Content) { KnowsPictures = post.Conflicting is null };
+        await CompareWithOriginal(original, cancellation);
+
+        var current = await Read(cancellation);
+        if (current.State.CheckCanMirror(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var view = await LoadView(current, by, cancellation);
+        return new ExternalUpdate(view, current.State.IsLockedAgainstMirroring, MirrorResult.Ignored);
     }
 
     private async Task<WriteAttempt<UpdateView>> TryReviseFromPost(
