@@ -75,11 +75,11 @@ public interface IUpdateMirroring : IGrainWithStringKey
     Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation);
 
     /// <summary>
-    /// Records a mirrored post without its words: as merged into an update that staff wrote, or as withdrawn if
-    /// <paramref name="into"/> is null. Only the owner's import grain calls it. It does nothing if the update exists.
+    /// Records a mirrored post without its words, as merged into an update that staff wrote. Only the owner's import
+    /// grain calls it. It does nothing if the update exists.
     /// </summary>
     [Alias("suppress-mirrored-post")]
-    Task SuppressMirroredPost(OrganisationId owner, string externalId, UpdateId? into, CancellationToken cancellation);
+    Task SuppressMirroredPost(OrganisationId owner, string externalId, UpdateId into, CancellationToken cancellation);
 
     /// <summary>
     /// Merges an imported update permanently into the centre's own update with the same content, and redirects to that.

@@ -136,29 +136,14 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
     public Task SuppressMirroredPost(
         OrganisationId owner,
         string externalId,
-        UpdateId? into,
+        UpdateId into,
         CancellationToken cancellation
     )
     {
         // Not as the server, whose withdrawals a restore does not repeat.
         Caller editor = new(Person: null, owner, Role.Editor, Scopes: [], Key: null);
-        if (into is { } copy)
-        {
-            UpdateMerged merged = new(copy, Clock.Now());
-            return RecordRemovedPostPlaceholder(
-                editor,
-                owner,
-                source: null,
-                externalId,
-                merged,
-                reason: null,
-                cancellation
-            );
-        }
-
-        var reason = StoredTextFactory.FromBody(WithdrawalReasons.OfCopy);
-        UpdateWithdrawn withdrawn = new(reason.Hash, Clock.Now());
-        return RecordRemovedPostPlaceholder(editor, owner, source: null, externalId, withdrawn, reason, cancellation);
+        UpdateMerged merged = new(into, Clock.Now());
+        return RecordRemovedPostPlaceholder(editor, owner, source: null, externalId, merged, reason: null, cancellation);
     }
 
     public async Task<Outcome<UpdateView>> MergeIntoOwnUpdate(
