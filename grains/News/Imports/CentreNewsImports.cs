@@ -68,7 +68,9 @@ internal sealed record CentreNewsImports
         ImmutableArray<string> keys
     ) => keys.IsEmpty ? Decision.AlreadySo : new ItemRecognised(update, source, keys);
 
-    /// <summary>The alias is logged as well, so that a mirror cannot republish a removed post after a restore.</summary>
+    /// <summary>
+    /// The alias is logged as well, so that a mirror cannot republish a removed post after a restore.
+    /// </summary>
     public static Decision<NewsImportEvent> RecordAlias(UpdateId update, UpdateId alias, DateTimeOffset now)
     {
         var logged = RemovalRows.LogRemovalStatement($"update/u:{update}", LostItems.AliasLogEntry(alias.Value), now);

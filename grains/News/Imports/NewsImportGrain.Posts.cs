@@ -74,7 +74,9 @@ internal sealed partial class NewsImportGrain
             return copy.View;
         }
 
-        var outcome = await GrainFactory.Update(copy.Id).WithdrawRemovedPost(command, PostRemoval.DeletedByMirror, cancellation);
+        var outcome = await GrainFactory
+            .Update(copy.Id)
+            .WithdrawRemovedPost(command, PostRemoval.DeletedByMirror, cancellation);
         if (outcome.Succeeded)
         {
             await ReconcileMirroredPost(OriginalPostOf(update, outcome.Value.Content), command.By);

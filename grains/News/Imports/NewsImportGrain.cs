@@ -10,8 +10,8 @@ namespace NetworkBackend.Imports;
 /// Matches a centre's imported items and mirrored posts with its updates, and holds the proposals to merge duplicates.
 /// </summary>
 /// <remarks>
-/// <para>Not reentrant, so that an item is looked up and recorded before the next one is handled. Sources call
-/// it and it calls updates, never the other way round, so no calls wait for each other.</para>
+/// <para>Not reentrant, so that an item is looked up and recorded before the next one is handled. Sources
+/// call it and it calls updates, never the other way round, so no calls wait for each other.</para>
 /// <para>The server imports news from the feeds of the centres' own websites. Those feeds are unreliable: one post can
 /// change its URL and id, appear in several feeds, or lack a title. Yet no post may be imported twice, and a post that
 /// staff have withdrawn must not be imported again.</para>

@@ -28,7 +28,9 @@ internal sealed record EditablePage
     /// <summary>True for editors of the centre that it belongs to.</summary>
     public bool IsCentreEditor(Caller by) => Centre is { } centre && by.MayEditFor(centre);
 
-    /// <summary>The content that a change asks for. Files that stay as they are need no check, and are left out.</summary>
+    /// <summary>
+    /// The content that a change asks for. Files that stay as they are need no check, and are left out.
+    /// </summary>
     public RequestedPageContent ToRequestedContent(PageChange change, OrganisationId? newOwnerCentre)
     {
         ImmutableArray<FileId>? replacementFiles =

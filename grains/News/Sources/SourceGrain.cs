@@ -194,7 +194,9 @@ internal sealed partial class SourceGrain(
 
     private SourceView ToView(Versioned<Source> current) => current.State.ToView(Id, current.Version);
 
-    /// <summary>The subscription with this callback token; null if there is none, or the source is not polled.</summary>
+    /// <summary>
+    /// The subscription with this callback token; null if there is none, or the source is not polled.
+    /// </summary>
     private async Task<HubSubscriptionRecord?> FindSubscription(string token, CancellationToken cancellation)
     {
         var (source, _) = await Read(cancellation);

@@ -122,7 +122,9 @@ internal sealed record PostHistory
         };
     }
 
-    /// <summary>True if staff have the last word, the post has an erased text, or it is a draft that must wait.</summary>
+    /// <summary>
+    /// True if staff have the last word, the post has an erased text, or it is a draft that must wait.
+    /// </summary>
     public bool IgnoresMirroredPost(ExternalPost post)
     {
         var isHeldBack = !post.Draft.Publish && !AcceptsChangesFromDraftPost;

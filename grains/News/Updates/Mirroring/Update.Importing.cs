@@ -55,7 +55,9 @@ internal sealed partial record Update
     public bool TakesImportedPictures() =>
         State == UpdateState.Unknown || (ImportOrigin is not null && !HasEnded && ImportedPictures.TakesNewPictures());
 
-    /// <summary>Imports an item, and stores only the texts that the update takes. Any other could never be erased.</summary>
+    /// <summary>
+    /// Imports an item, and stores only the texts that the update takes. Any other could never be erased.
+    /// </summary>
     public Decision<UpdateEvent> Import(HashedNews item, bool hasErasedPicture, DateTimeOffset now)
     {
         var decision = Import(item.News, item.From, item.Hashes, now, hasErasedPicture);

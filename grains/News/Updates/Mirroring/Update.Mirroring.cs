@@ -62,7 +62,11 @@ internal sealed partial record Update
             return UpdateRefusals.WrittenMeanwhile;
         }
 
-        ExternalIdAssigned assigned = new(externalId.Hash) { Alias = alias, Locked = !history.CanBeOverwrittenByMirror };
+        ExternalIdAssigned assigned = new(externalId.Hash)
+        {
+            Alias = alias,
+            Locked = !history.CanBeOverwrittenByMirror,
+        };
         return Decision.Of<UpdateEvent>(assigned).Storing(externalId);
     }
 

@@ -143,7 +143,15 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         // Not as the server, whose withdrawals a restore does not repeat.
         Caller editor = new(Person: null, owner, Role.Editor, Scopes: [], Key: null);
         UpdateMerged merged = new(into, Clock.Now());
-        return RecordRemovedPostPlaceholder(editor, owner, source: null, externalId, merged, reason: null, cancellation);
+        return RecordRemovedPostPlaceholder(
+            editor,
+            owner,
+            source: null,
+            externalId,
+            merged,
+            reason: null,
+            cancellation
+        );
     }
 
     public async Task<Outcome<UpdateView>> MergeIntoOwnUpdate(
@@ -247,12 +255,20 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         }
 
         var change = postHistory.Update.ChangeNeededToMatchPost(post);
-        var (revised, isOutdated) = await TryReviseFromPost(command, change, postHistory, PostWriter.Mirror, cancellation);
+        var (revised, isOutdated) = await TryReviseFromPost(
+            command,
+            change,
+            postHistory,
+            PostWriter.Mirror,
+            cancellation
+        );
         var result = revised.Value?.Version > version ? MirrorResult.Changed : MirrorResult.Unchanged;
         return isOutdated ? null : revised.Select(it => new ExternalUpdate(it, IsLocked: false, result));
     }
 
-    /// <summary>The request is not recorded, because even its fingerprint would be a digest of erased content.</summary>
+    /// <summary>
+    /// The request is not recorded, because even its fingerprint would be a digest of erased content.
+    /// </summary>
     private async Task<Outcome<ExternalUpdate>> CompareIgnoredPost(
         Caller by,
         ExternalPost post,
