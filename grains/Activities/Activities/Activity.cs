@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
-using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.StaffTasks;
 using NetworkBackend.Updates;
@@ -119,12 +118,10 @@ internal sealed partial record Activity
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int TimesUnlisted { get; init; }
 
-    /// <summary>The head count; null if nobody counted.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public HeadCount? HeadCount { get; init; }
+    public ActivityReporting Reporting { get; init; } = ActivityReporting.None;
 
-    /// <summary>The days of a running course on which somebody counted heads.</summary>
-    public ImmutableArray<DateOnly> CountedDays { get; init; } = [];
+    [JsonIgnore]
+    public Commission Commission => Commission.Of(Facts?.Profile);
 
     public CourseHistory? CourseHistory { get; init; }
 
@@ -133,10 +130,6 @@ internal sealed partial record Activity
     public CertificateRule? OriginalCertificateRule { get; init; }
 
     public ActivityDoubts ScheduleDoubts { get; init; } = ActivityDoubts.None;
-
-    /// <summary>True if the usual evaluation is to be opened.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool OpensEvaluation { get; init; }
 
     public DateTimeOffset Created { get; init; }
     public DateTimeOffset Changed { get; init; }
@@ -155,13 +148,9 @@ internal sealed partial record Activity
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public CheckInLinkKey? DoorLinkKey { get; init; }
 
-    /// <summary>The proposed dates, in chronological order.</summary>
-    public ImmutableArray<DateOption> ProposedDates { get; init; } = [];
+    public DatePoll DatePoll { get; init; } = DatePoll.None;
 
-    /// <summary>The networks that it can never name again.</summary>
-    public ImmutableArray<NetworkRemoval> NetworkRemovals { get; init; } = [];
-
-    public bool HasUnreadNetworkRemoval { get; init; }
+    public ActivityNetworks Networks { get; init; } = ActivityNetworks.None;
 
     /// <summary>How often earlier texts were erased. The announcement follows each time.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -264,7 +253,7 @@ internal sealed partial record Activity
             registration?.State is RegistrationState.Registered or RegistrationState.Attended
             || registration is { LeftAfterAttending: true };
 
-        var seat = IsCommissioner(by)
+        var seat = Commission.Includes(by)
             ? null
             : registrations.Select(Seats.FindRegistration).FirstOrDefault(IsParticipant)?.Id;
         return new(
@@ -279,8 +268,8 @@ internal sealed partial record Activity
         )
         {
             IsUnlisted = Facts.IsUnlisted,
-            IsCommissioned = Commissioners.Any(),
-            Publisher = ReportPublisherFor(by),
+            IsCommissioned = Commission.Services.Any(),
+            Publisher = this.ReportPublisherFor(by),
             OtherSignUps = seat is { } ownRegistration
                 ?
                 [
@@ -358,15 +347,19 @@ internal sealed partial record Activity
                 Mentions = Mentions.WithNotified(named.Organisations, named.Change),
             },
             OrganisersTold told => WithOrganisersNotified(told),
-            MentionAnswered { Agrees: true } yes when !HasDeclinedToOrganise(yes.Organisation) => ApplyEvent(yes)
+            MentionAnswered { Agrees: true } yes when !OrganiserList.HasDeclined(yes.Organisation) => ApplyEvent(yes)
                 .WithoutDeclineNoticeFrom(yes.Organisation),
             MentionAnswered answered => ApplyEvent(answered),
-            ActivityNetworkRemoved removed => ApplyEvent(removed),
+            ActivityNetworkRemoved removed => WithNextRevision(removed.At) with
+            {
+                Facts = Facts! with { Profile = Facts.Profile with { Network = null } },
+                Networks = Networks.With(removed),
+            },
             RemovalSeen { FormerOrganiser: { } reader } => this with
             {
                 RemovalUnreadBy = RemovalUnreadBy.Remove(reader),
             },
-            RemovalSeen => this with { HasUnreadNetworkRemoval = false },
+            RemovalSeen => this with { Networks = Networks with { HasUnreadRemoval = false } },
             OrganiserAccepted accepted => WithOrganiserAnswer(accepted.Centre, ConsentState.Accepted)
                 .WithoutDeclineNoticeFrom(accepted.Centre),
             OrganiserDeclined declined => WithOrganiserAnswer(declined.Centre, ConsentState.Declined),
@@ -377,8 +370,8 @@ internal sealed partial record Activity
                 removed.Centre
             ),
             OrganiserWithdrew withdrew => WithOrganiserAnswer(withdrew.Centre, ConsentState.Withdrawn),
-            DatesOffered offered => this with { ProposedDates = ApplyEvent(offered), Revision = Revision + 1 },
-            DatesAnswered answered => this with { ProposedDates = ApplyEvent(answered), Revision = Revision + 1 },
+            DatesOffered offered => this with { DatePoll = DatePoll.With(offered), Revision = Revision + 1 },
+            DatesAnswered answered => this with { DatePoll = DatePoll.With(answered), Revision = Revision + 1 },
             ActivityConfirmed confirmed => (
                 WithNextRevision(confirmed.At) with
                 {
@@ -391,16 +384,9 @@ internal sealed partial record Activity
             ActivityHeld held => WithNextRevision(held.At) with
             {
                 Phase = Phase == ActivityPhase.Reported ? Phase : ActivityPhase.Held,
-                HeadCount = held.Counted ?? HeadCount,
-                OpensEvaluation = OpensEvaluation || held.AsksParticipants,
+                Reporting = Reporting.With(held),
             },
-            ActivityCounted counted => WithNextRevision(counted.At) with
-            {
-                HeadCount = counted.Counted,
-                CountedDays = counted.Counted is { Physical: > 0 } or { Digital: > 0 }
-                    ? [.. CountedDays.Union([counted.Day])]
-                    : CountedDays.Remove(counted.Day),
-            },
+            ActivityCounted counted => WithNextRevision(counted.At) with { Reporting = Reporting.With(counted) },
             ClosingOverruled { GoesOn: true } overruled => WithNextRevision(
                 overruled.At,
                 ScheduleDoubts with
@@ -434,9 +420,9 @@ internal sealed partial record Activity
             ActivityReported reported => WithNextRevision(reported.At) with
             {
                 Phase = ActivityPhase.Reported,
-                ReportReviewers = [],
+                Reporting = Reporting.With(reported),
             },
-            ReportReviewRequested requested => this with { ReportReviewers = ReportReviewers.Add(requested.Reviewer) },
+            ReportReviewRequested requested => this with { Reporting = Reporting.With(requested) },
             ActivityReshaped reshaped => (
                 WithOrganisersNotified(reshaped).WithNextRevision(reshaped.At) with
                 {
@@ -485,11 +471,11 @@ internal sealed partial record Activity
                     ? [.. earlier, last with { ReasonHash = corrected.ReasonHash }]
                     : FormatChanges,
             },
-            ActivityRedacted { Network: { } network } => WithoutRemovalReason(network),
+            ActivityRedacted { Network: not null } redacted => this with { Networks = Networks.With(redacted) },
             ActivityRedacted redacted => ErasablePlaces.WithoutEarlierPlaces(this, redacted) with
             {
                 RedactionCount = RedactionCount + 1,
-                NetworkRemovals = [.. NetworkRemovals.Select(it => it with { Reason = null })],
+                Networks = Networks.With(redacted),
             },
             ReshapingSeen seen => WithChangesSeenBy(seen.Centre),
             SeatsPlanned planned => WithNextRevision(planned.At) with

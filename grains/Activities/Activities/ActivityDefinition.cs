@@ -205,7 +205,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             .. ActivityRows.NoticeStatements(applied),
             .. AttendanceRows.StatementsFor(applied),
             .. applied
-                .After.NetworkRemovalsForTasks()
+                .After.Networks.RemovalsForTasks()
                 .OwnerTaskRows($"activity/a:{applied.Id}", applied.Id, applied.Before.Owner, applied.After.Owner),
             .. FollowUpRows.Of(applied),
             .. ActivityNotices.StatementsFor(applied),

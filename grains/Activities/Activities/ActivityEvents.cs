@@ -479,3 +479,14 @@ internal sealed record ActivityFacts(ActivityProfile Profile, PlannedTime Times,
 
     public override int GetHashCode() => HashCode.Combine(Profile, Times, Programme.Length);
 }
+
+/// <summary>A coordinator removed its network for good.</summary>
+internal sealed record ActivityNetworkRemoved(NetworkId Network, string Reason, DateTimeOffset At) : ActivityEvent;
+
+/// <summary>The owner has read why.</summary>
+internal sealed record RemovalSeen : ActivityEvent
+{
+    /// <summary>Set if it was this organisation instead, which has read that it is no longer an organiser.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OrganisationId? FormerOrganiser { get; init; }
+}

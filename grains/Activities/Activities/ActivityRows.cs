@@ -18,7 +18,7 @@ internal static class ActivityRows
     /// <summary>The kind of the labels that name the organisers that have left since the activity was held.</summary>
     public const string FormerOrganiserLabel = "former";
 
-    /// <summary>The kind of the labels that name <see cref="Activity.ReportReviewers"/>.</summary>
+    /// <summary>The kind of the labels that name <see cref="ActivityReporting.Reviewers"/>.</summary>
     public const string ReviewerLabel = "reviewer";
 
     /// <summary>The kind of the label that names the centre on whose premises it takes place.</summary>
@@ -194,7 +194,7 @@ internal static class ActivityRows
             .. activity
                 .CoOrganiserConsents.LeftAfterHeldIds.Concat(activity.InvitedMembers.LeftAfterHeldIds)
                 .Select(it => (FormerOrganiserLabel, it.Value, dated)),
-            .. activity.ReportReviewers.Select(it => (ReviewerLabel, it.Value, dated)),
+            .. activity.Reporting.Reviewers.Select(it => (ReviewerLabel, it.Value, dated)),
         ];
     }
 

@@ -32,10 +32,10 @@ internal static class ActivityViews
             IsFull: activity.IsOrganiserOrInvitee(by)
         )
         {
-            Dates = activity.IsOrganiserOrInvitee(by) && !activity.IsPublic ? activity.ProposedDates : [],
+            Dates = activity.IsOrganiserOrInvitee(by) && !activity.IsPublic ? activity.DatePoll.Dates : [],
             Meeting = activity.OwnerAndAcceptedCentres.Any(by.MayReadFor) ? activity.Facts.Meeting : null,
             Members = activity.MemberConsentsIncludingOwner.VisibleConsents(activity.IsOrganiserOrInvitee(by)),
-            Removals = by.MayReadFor(activity.Owner) ? activity.NetworkRemovals : [],
+            Removals = by.MayReadFor(activity.Owner) ? activity.Networks.Removals : [],
             IsUnlisted = activity.Facts.IsUnlisted,
             CertificateAfter = activity.DaysRequiredForCertificate,
             Days = activity.DaysIfMultiDay,
@@ -45,7 +45,7 @@ internal static class ActivityViews
             SignUpUntil = activity.Facts.SignUpUntil,
             SignUpCloses = PlannedDays.SignUpClosesAt(activity.Facts),
             LastStart = PlannedDays.DayStartTimes(activity.Facts).LastOrDefault(),
-            Counted = activity.HeadCount,
+            Counted = activity.Reporting.HeadCount,
             PeriodEnds = PlannedDays.EndOfPeriod(activity.Times),
             History = activity.CourseHistory,
             Doubts = activity.ScheduleDoubts,

@@ -22,8 +22,11 @@ internal sealed class MinutesViews(ActivityId id, string stream, PartHistory his
     }
 
     /// <summary>A current version is never erased.</summary>
-    public async Task<PartView> LoadCurrentPart(MinutesPart current, CancellationToken cancellation) =>
-        (await history.LoadView(stream, current, cancellation))!;
+    public async Task<PartView> LoadCurrentPart(MinutesPart current, CancellationToken cancellation)
+    {
+        var view = await LoadUnlessErased(current, cancellation);
+        return view.Value!;
+    }
 
     /// <summary>A version that the caller may see; the newest by default.</summary>
     public async Task<Outcome<PartView>> LoadVersion(

@@ -30,7 +30,7 @@ internal sealed class ActivityAnnouncer(
             State = UpdateState.Published,
             Labels = await LoadLabelsOwnerMayUse(activity),
             Dropped = message.Dropped ?? await LoadDroppedLabels(journal),
-            RemovedFrom = [.. activity.NetworkRemovals.Select(it => it.Network)],
+            RemovedFrom = [.. activity.Networks.Removals.Select(it => it.Network)],
             Parties = [.. activity.PubliclyShownOrganisers],
             Members = [.. activity.PubliclyShownOrganisers.Except(activity.OrganisingCentres)],
             Joined = message.Joined,
@@ -136,7 +136,11 @@ internal sealed class ActivityAnnouncer(
             return labels;
         }
 
-        var standings = await grains.NetworkQueries.ListStandings(labels.Networks, activity.Owner, CancellationToken.None);
+        var standings = await grains.NetworkQueries.ListStandings(
+            labels.Networks,
+            activity.Owner,
+            CancellationToken.None
+        );
         var open = standings.Where(it =>
             PostingRule.PermissionFor(it, isCentre: true, isNews: true) == PostingPermission.Allowed
         );

@@ -15,7 +15,7 @@ internal sealed class ActivityOutbox(ActivityAnnouncer announcer, IGrainFactory 
     /// </summary>
     public static string? OutboxMessageForChange(Activity before, Activity after)
     {
-        if (after.OpensEvaluation && !before.OpensEvaluation)
+        if (after.Reporting.OpensEvaluation && !before.Reporting.OpensEvaluation)
         {
             return AskParticipants;
         }

@@ -86,14 +86,14 @@ internal sealed partial record Activity
     /// <summary>An iterator, so that a sign-up never pays for it.</summary>
     private IEnumerable<DateOnly> AttendedDays()
     {
-        foreach (var day in CountedDays.Concat(Seats.All.Values.SelectMany(it => DaysAttendedBy(it))))
+        foreach (var day in Reporting.CountedDays.Concat(Seats.All.Values.SelectMany(it => DaysAttendedBy(it))))
         {
             yield return day;
         }
     }
 
     /// <summary>The day to tick: the given one, or the one that it is. Null for an activity of one day.</summary>
-    private DateOnly? DayToRecordAttendance(DateOnly? day, DateTimeOffset now) =>
+    public DateOnly? DayToRecordAttendance(DateOnly? day, DateTimeOffset now) =>
         DaysIfMultiDay is { IsEmpty: false } days
             ? day ?? ActivityView.DayAt(days, Oslo.ToLocalTime(now).DateTime)
             : null;

@@ -1,4 +1,5 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Shared.Consents;
 
 namespace NetworkBackend.Activities;
 
@@ -49,6 +50,46 @@ internal static class ClosedOrganisers
         var isReshaped = events.Any(it => it is ActivityReshaped);
         return isReshaped && !IsComing(activity, now) && IsComing(activity.With(events), now);
     }
+
+    /// <summary>
+    /// Withdraws closed co-organisers before the events of a decision, so that they never see who signs up.
+    /// </summary>
+    public static Decision<ActivityEvent> WithdrawFirst(
+        Activity activity,
+        Decision<ActivityEvent> decision,
+        ImmutableArray<OrganisationId> closed
+    )
+    {
+        if (decision.Events.IsDefaultOrEmpty)
+        {
+            return decision;
+        }
+
+        var withdrawals = activity
+            .CoOrganiserConsents.AcceptedIds.Intersect(closed)
+            .SelectMany(it => activity.DeclineOrWithdraw(Caller.System, it).Events);
+        return decision with { Events = [.. withdrawals, .. decision.Events] };
+    }
+
+    /// <summary>
+    /// The organisations that begin or join something with an event. A partner that gets another role joins anew.
+    /// </summary>
+    public static IEnumerable<OrganisationId> OrganisationsJoining(this Activity activity, ActivityEvent change) =>
+        change switch
+        {
+            ActivityProposed proposed => proposed
+                .Facts.Profile.Partners.Select(partner => partner.Id)
+                .Append(proposed.Owner),
+            ActivityChanged changed => changed
+                .Facts.Profile.Partners.Except(activity.Facts!.Profile.Partners)
+                .Select(partner => partner.Id),
+            OrganisersInvited invited => invited.Centres,
+            OrganiserAccepted accepted => [accepted.Centre],
+            ActivityConfirmed
+            or RegistrationOpened
+            or ActivityReshaped { To: not (ActivityShape.Cancelled or ActivityShape.Postponed) } => [activity.Owner],
+            _ => [],
+        };
 
     /// <summary>
     /// Refuses the people whom organisers could otherwise add while the sign-up is closed. Those who came to a past

@@ -39,7 +39,7 @@ internal sealed record OrganiserCommandChecks(
 
         if (ClosedOrganisers.MustLeaveBefore(activity, decision.Events, now))
         {
-            decision = activity.WithdrawClosedOrganisers(decision, ClosedCentreIds);
+            decision = ClosedOrganisers.WithdrawFirst(activity, decision, ClosedCentreIds);
         }
 
         decision = decision.RefuseIfCentreClosed(ClosedCentreIds, activity.OrganisationsJoining);

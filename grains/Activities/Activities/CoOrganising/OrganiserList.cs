@@ -21,8 +21,7 @@ internal sealed record OrganiserList(
     public IEnumerable<OrganisationId> OrganisersAndInvitees =>
         InvitedCentres.AcceptedOrInvitedIds.Prepend(Owner).Concat(InvitedMembers.AcceptedOrInvitedIds);
 
-    public IEnumerable<OrganisationId> Commissioners =>
-        Partners.Where(it => it.Role == PartnerRole.Commissioner).Select(it => it.Id);
+    public IEnumerable<OrganisationId> Commissioners => new Commission(Partners).Services;
 
     /// <summary>All that were invited, whatever they have answered, unless the invitation was taken back.</summary>
     public IEnumerable<OrganisationId> AskedIds => InvitedCentres.Concat(InvitedMembers).Select(it => it.Id);
@@ -37,6 +36,10 @@ internal sealed record OrganiserList(
         organisation == Owner
             ? ConsentState.Owner
             : InvitedCentres.ConsentOf(organisation) ?? InvitedMembers.ConsentOf(organisation);
+
+    /// <summary>Agreeing to be a host or a partner does not take that back.</summary>
+    public bool HasDeclined(OrganisationId organisation) =>
+        ConsentOf(organisation) is ConsentState.Declined or ConsentState.Withdrawn;
 
     /// <summary>
     /// The host and the partners that answer without an invitation. One that has declined stays, so that it can agree

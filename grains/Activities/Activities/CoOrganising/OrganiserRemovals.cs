@@ -61,7 +61,7 @@ internal static class OrganiserRemovals
         {
             CoOrganiserConsents = activity.CoOrganiserConsents.RemoveAll(it => it.Id == organisation),
             InvitedMembers = activity.InvitedMembers.RemoveAll(it => it.Id == organisation),
-            ProposedDates = [.. activity.ProposedDates.Select(it => it with { Suits = it.Suits.Remove(organisation) })],
+            DatePoll = activity.DatePoll.WithoutAnswerOf(organisation),
             Revision = activity.Revision + 1,
         };
 

@@ -182,8 +182,12 @@ internal sealed partial record Activity
         var newWelcome = change.Welcome is null ? null : facts.Welcome;
         var refusal = ActivityInputValidation.Check(newCertificateAfter, facts)
             ?? ActivityInputValidation.CheckSingleLine(newWelcome)
-            ?? CheckCommissionerSeesNoNames(facts.Profile, [Owner, .. invited])
-            ?? CheckCommissionerChange(facts.Profile, now)
+            ?? Commission.Of(facts.Profile).CheckSeesNoNames(OrganiserList, [Owner, .. invited])
+            ?? Commission.CheckChangeTo(
+                Commission.Of(facts.Profile),
+                hasSignUps: !Seats.All.IsEmpty,
+                Schedule.HasBegun(now)
+            )
             ?? Schedule.CheckKeepsAttendedDays(facts, now);
         if (refusal is not null)
         {

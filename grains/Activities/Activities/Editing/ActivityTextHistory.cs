@@ -19,7 +19,7 @@ internal sealed class ActivityTextHistory(IJournal<Activity, ActivityEvent> jour
             it => it is ActivityProposed or ActivityChanged,
             cancellation
         );
-        return before.NetworkRemovals.IsEmpty
+        return before.Networks.Removals.IsEmpty
             ? replaced
             : [.. replaced.Union(await FindRemovalReasons(network: null, cancellation))];
     }
@@ -32,7 +32,7 @@ internal sealed class ActivityTextHistory(IJournal<Activity, ActivityEvent> jour
         {
             var isMeant =
                 recorded.Type == "activity.network_removed"
-                && (network is null || after.NetworkRemovals[^1].Network == network);
+                && (network is null || after.Networks.Removals[^1].Network == network);
             if (isMeant && EventTexts.TextsHashOf(recorded.Payload) is { } hash)
             {
                 hashes.Add(hash);

@@ -59,7 +59,7 @@ internal sealed partial record Activity
             profile,
             Format,
             new ActivityTime(new Moment(starts, Local: null), new Moment(end, Local: null), Period: null),
-            ProgrammeMovedTo(starts!.Value),
+            DatePollDecisions.ProgrammeMovedTo(Schedule, starts!.Value),
             Organisers: [],
             new SeatPlan(PoolPlanWithoutShares(Seats.Physical), PoolPlanWithoutShares(Seats.Digital), null),
             SeatRules

@@ -124,13 +124,13 @@ internal sealed partial record Activity
         var anyReason = StoredTextFactory.FromBody("text");
         var cancellation = CancelDays(by, [day], anyReason, now);
         var restoration = RestoreDays(by, [day], anyReason, dropped is null ? [] : [dropped], now);
-        var isUncounted = HeadCount is null && PoolViews.Of(this) is [{ Attended: 0 }];
+        var isUncounted = Reporting.HeadCount is null && PoolViews.Of(this) is [{ Attended: 0 }];
         return new(IsOrganiserOrInvitee(by) ? AttendanceOn(day, now) : null)
         {
             CanCancel = !cancellation.Events.IsDefaultOrEmpty,
             CanRestore = !restoration.Events.IsDefaultOrEmpty,
             LosesSessions = dropped is { LosesSessions: true },
-            NeedsCount = isUncounted && Schedule.IsPast(now) && MarkAsHeld(by, basedOn: null, now).Refusal is null,
+            NeedsCount = isUncounted && Schedule.IsPast(now) && this.MarkAsHeld(by, basedOn: null, now).Refusal is null,
             CanReadParticipants = new ParticipantAccess(this, by).CanReadParticipants,
         };
     }
@@ -201,11 +201,15 @@ internal sealed partial record Activity
         if (Schedule.MeetingDays.Length <= 1)
         {
             var attended = PoolViews.Of(this).Sum(it => it.Attended);
-            return attended > 0 || HeadCount is not (null or { Physical: null, Digital: null }) ? attended : null;
+            return attended > 0 || Reporting.HeadCount is not (null or { Physical: null, Digital: null })
+                ? attended
+                : null;
         }
 
         var ticked = Seats.All.Values.Where(it => DaysAttendedBy(it).Contains(day)).Sum(it => it.Party);
-        var counted = CountedDays.Contains(day) ? (HeadCount?.Physical ?? 0) + (HeadCount?.Digital ?? 0) : 0;
+        var counted = Reporting.CountedDays.Contains(day)
+            ? (Reporting.HeadCount?.Physical ?? 0) + (Reporting.HeadCount?.Digital ?? 0)
+            : 0;
         return ticked + counted > 0 ? Math.Max(ticked, counted) : null;
     }
 

@@ -178,7 +178,8 @@ internal sealed partial record Activity
     public bool IsOver(DateTimeOffset now) => Phase >= ActivityPhase.Held || Times.Ends <= now;
 
     /// <summary>True while seats and offers can move, also if only organisers can add people.</summary>
-    private bool IsGoingAhead =>
+    [JsonIgnore]
+    public bool IsGoingAhead =>
         Phase is ActivityPhase.Confirmed or ActivityPhase.Open && HaltState == ActivityHaltState.None;
 
     private bool TakesSignUps(DateTimeOffset now) => IsRegistrationOpen && now < PlannedDays.SignUpClosesAt(Facts!);

@@ -9,17 +9,7 @@ internal sealed partial class ActivityGrain : IActivityReporting
         Command command,
         ActivityCompletion completion,
         CancellationToken cancellation
-    )
-    {
-        var (basedOn, counted, asksParticipants) = completion;
-        return ExecuteAsOrganiser(command, Decide, cancellation);
-
-        Decision<ActivityEvent> Decide(Activity activity)
-        {
-            var complete = HeadCounts.KeepOmitted(counted, activity.HeadCount);
-            return activity.MarkAsHeld(command.By, basedOn, Clock.Now(), complete, asksParticipants);
-        }
-    }
+    ) => ExecuteAsOrganiser(command, it => it.Complete(command.By, completion, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> MarkAsReported(
         Command command,
@@ -65,7 +55,7 @@ internal sealed partial class ActivityGrain : IActivityReporting
             && await GrainFactory.Minutes(Id).HasUnconfirmedFindings(publisher, confirmed, cancellation);
         var outcome = await ExecuteAsOrganiser(
             command,
-            it => Activity.HoldReport(decide(it), hasFindings),
+            it => ReportDecisions.HoldReport(decide(it), hasFindings),
             cancellation
         );
         if (outcome.Refusal == MinutesRefusals.FindingsOpen)

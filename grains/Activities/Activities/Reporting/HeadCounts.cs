@@ -11,6 +11,11 @@ internal static class HeadCounts
             ? null
             : new(sent.Physical ?? stored?.Physical, sent.Digital ?? stored?.Digital);
 
+    public static Refusal? CheckModesExist(Activity activity, HeadCount? counted) =>
+        modes.Any(it => counted?.Of(it) is not null && activity.Seats.Of(it) is null)
+            ? ActivityRefusals.NoSuchMode
+            : null;
+
     /// <summary>
     /// Pages and figures show the ticks if they are more, so a lower count would be saved and never used. A stored
     /// count that later ticks have passed does not block a report.
@@ -18,7 +23,7 @@ internal static class HeadCounts
     /// <param name="day">The day of a running course that is counted; null for the whole activity.</param>
     public static Refusal? CheckCoversTicks(Activity activity, HeadCount? counted, DateOnly? day)
     {
-        var changed = modes.Where(it => counted?.Of(it) != activity.HeadCount?.Of(it));
+        var changed = modes.Where(it => counted?.Of(it) != activity.Reporting.HeadCount?.Of(it));
         var isTooLow = changed.Any(it => counted?.Of(it) < CountTicks(activity, it, day));
         return isTooLow ? ActivityRefusals.CountBelowTicks : null;
     }

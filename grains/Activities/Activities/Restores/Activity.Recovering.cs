@@ -13,7 +13,7 @@ internal sealed partial record Activity
 
     /// <summary>Repeats that a centre or a member left, or declined.</summary>
     public Decision<ActivityEvent> RepeatOrganiserWithdrawal(OrganisationId organiser, DateTimeOffset now) =>
-        OrganiserList.ConvertToMemberAnswerEvent(DeclineOrWithdraw(Caller.System, organiser), organiser, now);
+        OrganiserList.ConvertToMemberAnswerEvent(this.DeclineOrWithdraw(Caller.System, organiser), organiser, now);
 
     /// <summary>
     /// Drops a day of a course. Participants were notified the first time, so they are asked nothing.

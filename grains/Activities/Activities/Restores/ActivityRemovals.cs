@@ -53,8 +53,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 : Array.Empty<Removal>(),
             .. Removal.ForLostSubjects(
                 RemovedNetworks.Step,
-                after.NetworkRemovals.Select(it => it.Network),
-                before.NetworkRemovals.Select(it => it.Network)
+                after.Networks.Removals.Select(it => it.Network),
+                before.Networks.Removals.Select(it => it.Network)
             ),
             .. Removal.ForListChange(NetworkRemoved, NetworkIds(before.Facts), NetworkIds(after.Facts)),
             .. RemovalsForCancelledDays(before.Facts, after.Facts),
@@ -77,7 +77,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 ActivityShape.Postponed,
                 context.Now
             ),
-            PartnerConsents.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
+            PartnerConsents.Step
+                when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
                 new MentionAnswered(new OrganisationId(removal.AffectedIdsOrDates), Agrees: false, context.Now),
             Moved => state.MarkScheduleLost(context.Now),
             ClosingApplies => state.OverruleClosing(

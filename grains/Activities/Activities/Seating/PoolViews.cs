@@ -15,7 +15,7 @@ internal static class PoolViews
     /// <summary>Attendance is the head count, or the recorded attendance if that is higher.</summary>
     private static PoolView ToView(Activity activity, AttendanceMode mode, SeatPool pool)
     {
-        var counted = activity.HeadCount?.Of(mode);
+        var counted = activity.Reporting.HeadCount?.Of(mode);
         return new(
             Mode: mode,
             Capacity: pool.Plan.Capacity,

@@ -23,12 +23,12 @@ public class ChoosingADate
                 new(Starts.AddDays(10), Ends.AddDays(10), [Sagatun]),
                 new(Starts.AddDays(20), Ends.AddDays(20), [Kbt, Sagatun]),
             ],
-            answered.ProposedDates.ToArray()
+            answered.DatePoll.Dates.ToArray()
         );
         Assert.Equal("so", OutcomeCode(answered.RecordSuitableDates(Editor(Kbt), Kbt, [Starts.AddDays(20)])));
         Assert.Equal(
             [Sagatun],
-            answered.After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [])).ProposedDates[1].Suits.ToArray()
+            answered.After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [])).DatePoll.Dates[1].Suits.ToArray()
         );
     }
 
@@ -38,7 +38,7 @@ public class ChoosingADate
         var more = offered
             .After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [Starts.AddDays(20)]))
             .After(it => it.ReplaceProposedDates(Editor(Sagatun), [In(20), In(30)]));
-        Assert.Equal([1, 0], more.ProposedDates.Select(it => it.Suits.Length));
+        Assert.Equal([1, 0], more.DatePoll.Dates.Select(it => it.Suits.Length));
         Assert.Equal("so", OutcomeCode(more.ReplaceProposedDates(Editor(Sagatun), [In(30), In(20)])));
     }
 
@@ -48,7 +48,7 @@ public class ChoosingADate
         var added = Proposed
             .After(it => it.AddProposedDate(Editor(Sagatun), In(20)))
             .After(it => it.AddProposedDate(Editor(Sagatun), In(10)));
-        Assert.Equal([0, 10, 20], added.ProposedDates.Select(it => (it.Starts - Starts).Days));
+        Assert.Equal([0, 10, 20], added.DatePoll.Dates.Select(it => (it.Starts - Starts).Days));
         Assert.Equal("so", OutcomeCode(added.AddProposedDate(Editor(Sagatun), In(10))));
         Assert.Equal("activity.not_found", OutcomeCode(Activity.None.AddProposedDate(Editor(Sagatun), In(10))));
     }

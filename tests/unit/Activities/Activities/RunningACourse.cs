@@ -261,9 +261,9 @@ public class RunningACourse
 
         var after = course.After(decision);
         Assert.Equal(isHeld, after.State == ActivityState.Held);
-        Assert.Equal(isHeld, after.OpensEvaluation);
+        Assert.Equal(isHeld, after.Reporting.OpensEvaluation);
         Assert.Equal(isHeld, decision.Statements is { IsEmpty: false });
-        Assert.Equal(9, after.HeadCount!.Physical);
+        Assert.Equal(9, after.Reporting.HeadCount!.Physical);
         Assert.Equal("so", OutcomeCode(after.MarkAsHeld(checks.By, null, now, new(9, null))));
     }
 

@@ -39,7 +39,7 @@ public class SavingAReport
 
         Assert.Equal(
             (ActivityState.Held, counted.Counted, true),
-            (saved.State, saved.HeadCount, saved.OpensEvaluation)
+            (saved.State, saved.Reporting.HeadCount, saved.Reporting.OpensEvaluation)
         );
     }
 
@@ -48,7 +48,7 @@ public class SavingAReport
     {
         var corrected = Opened.Held().After(it => it.SaveReport(Editor(Sagatun), counted, Ends));
 
-        Assert.Equal((counted.Counted, false), (corrected.HeadCount, corrected.OpensEvaluation));
+        Assert.Equal((counted.Counted, false), (corrected.Reporting.HeadCount, corrected.Reporting.OpensEvaluation));
     }
 
     [Fact]
