@@ -112,30 +112,4 @@ internal sealed partial class UpdateGrain(
             }
         }
     }
-
-    private async Task<Outcome<UpdateView>> RecordAndView(
-        Command command,
-        Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
-        AppendExtras extras,
-        CancellationToken cancellation
-    )
-    {
-        var viewer = await LoadViewer(command.By, cancellation);
-        var outcome = await Record(command, it => decide(it, viewer), extras, cancellation);
-        return await ToViewOutcome(command, outcome, cancellation);
-    }
-
-    private async Task<Outcome<UpdateView>> ToViewOutcome(
-        Command command,
-        Outcome<Versioned<Update>> outcome,
-        CancellationToken cancellation
-    )
-    {
-        if (outcome is { Refusal: { Kind: RefusalKind.Stale } stale } && command.Expected is > 0 and { } known)
-        {
-            return stale with { Since = await history.ChangesSince(known, cancellation) };
-        }
-
-        return await outcome.Then(it => history.LoadViewForCaller(Id, it, command.By, cancellation));
-    }
 }
