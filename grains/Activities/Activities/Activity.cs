@@ -181,7 +181,7 @@ internal sealed partial record Activity
             (_, ActivityHaltState.Cancelled) => ActivityState.Cancelled,
             (ActivityPhase.Proposed, _) => ActivityState.Proposed,
             (ActivityPhase.Confirmed, _) => ActivityState.Confirmed,
-            (ActivityPhase.Open, _) => HasFreeSeat ? ActivityState.Open : ActivityState.Full,
+            (ActivityPhase.Open, _) => Waitlist.HasFreeSeat ? ActivityState.Open : ActivityState.Full,
             (ActivityPhase.Held, _) => ActivityState.Held,
             _ => ActivityState.Reported,
         };
@@ -207,6 +207,33 @@ internal sealed partial record Activity
             IsPostponedOrCancelled: HaltState != ActivityHaltState.None,
             AttendedDays()
         );
+
+    [JsonIgnore]
+    public ActivityTimeline Timeline => new(Phase, HaltState, Facts, Schedule);
+
+    [JsonIgnore]
+    public SignUpRules SignUps => new(Seats, SeatRules, Timeline, Format, OwnerAndAcceptedCentres, RightsOf);
+
+    [JsonIgnore]
+    public Bookings Bookings => new(Seats, SeatRules, Timeline);
+
+    [JsonIgnore]
+    public Waitlist Waitlist => new(Seats, SeatRules, Timeline);
+
+    [JsonIgnore]
+    public AnswerDeadlines AnswerDeadlines => new(Seats, Waitlist, Timeline);
+
+    [JsonIgnore]
+    public RegistrantRetention Retention => new(Seats, SeatRules, Timeline, Changed, AreRegistrantsForgotten);
+
+    [JsonIgnore]
+    public AttendanceRules Attendance => new(Seats, Timeline, RightsOf);
+
+    [JsonIgnore]
+    public DoorCheckIn Door => new(DoorLinkKey, Attendance, Timeline, RightsOf);
+
+    [JsonIgnore]
+    public Certification Certification => new(Seats, Timeline, OriginalCertificateRule);
 
     [JsonIgnore]
     public IEnumerable<OrganisationId> OwnerAndAcceptedCentres => CoOrganiserConsents.AcceptedIds.Prepend(Owner);
@@ -450,7 +477,7 @@ internal sealed partial record Activity
                     Sequence = IsPublic ? Sequence + 1 : Sequence,
                     OriginalCertificateRule = reshaped.CertificateAfter is null
                         ? OriginalCertificateRule
-                        : ChosenCertificateRule(),
+                        : Certification.ChosenRule,
                     UnansweredChoiceRule = reshaped.Unanswered,
                     FormatChanges = IsPublic
                         ? FormatChanges.Add(new PastFormatChange(reshaped.To, reshaped.At, reshaped.ReasonHash))
@@ -518,7 +545,7 @@ internal sealed partial record Activity
                     }
                 ),
             },
-            SeatsChanged changed => this with { Seats = changed.Changes.Aggregate(Seats, ApplyEvent) },
+            SeatsChanged changed => this with { Seats = changed.Changes.Aggregate(Seats, SeatEvents.WithChange) },
             ScheduleChanged changed => WithOrganisersNotified(changed.Told, TaskEventKind.Changed, changed.By) with
             {
                 Revision = changed.Revision,
@@ -532,7 +559,7 @@ internal sealed partial record Activity
             RepeatsConverted converted => this with
             {
                 Seats = converted.Repeats.Aggregate(Seats, (seats, repeat) =>
-                    WithConvertedRepeat(seats, repeat, converted.At)
+                    seats.WithConvertedRepeat(repeat, converted.At)
                 ),
                 HasRepeatedSignUpsToConvert = false,
             },
@@ -588,23 +615,18 @@ internal sealed partial record Activity
         };
     }
 
-    private static Seats ApplyEvent(Seats seats, SeatChange change)
+    private CallerRights RightsOf(Caller by) => new(CheckVisible(by), CheckIsOrganiser(by), IsCoOrganiser(by));
+
+    /// <summary>An iterator, so that a sign-up never pays for it.</summary>
+    private IEnumerable<DateOnly> AttendedDays()
     {
-        var before = seats.FindRegistration(change.Registration)!;
-        return seats.WithRegistration(
-            before with
-            {
-                Order = change.Goes ? seats.NextOrder : before.Order,
-                State = change.State,
-                Mode = change.Mode,
-                Cause = change.Cause,
-                OfferUntil = change.OfferUntil,
-                ChooseUntil = change.ChooseUntil,
-                Left = change.Left,
-                Party = change.Party ?? before.Party,
-                Days = change.Days ?? before.Days,
-            }
-        );
+        var timeline = Timeline;
+        foreach (
+            var day in Reporting.CountedDays.Concat(Seats.All.Values.SelectMany(it => timeline.DaysAttendedBy(it)))
+        )
+        {
+            yield return day;
+        }
     }
 
     private static PoolPlan? PoolPlanWithoutShares(SeatPool? pool) =>

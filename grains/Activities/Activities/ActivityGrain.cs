@@ -115,7 +115,7 @@ internal sealed partial class ActivityGrain(
         ];
         await Execute(
             new Command(Caller.System, $"{Id}:erased@{version}", ""),
-            it => it.ReleaseSeatsOfErased(erased, Clock.Now()),
+            it => it.Bookings.ReleaseSeatsOfErased(erased, Clock.Now()),
             cancellation,
             CommandOptions.SkipsEmptyCommand
         );

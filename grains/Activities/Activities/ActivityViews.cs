@@ -37,8 +37,8 @@ internal static class ActivityViews
             Members = activity.MemberConsentsIncludingOwner.VisibleConsents(activity.IsOrganiserOrInvitee(by)),
             Removals = by.MayReadFor(activity.Owner) ? activity.Networks.Removals : [],
             IsUnlisted = activity.Facts.IsUnlisted,
-            CertificateAfter = activity.DaysRequiredForCertificate,
-            Days = activity.DaysIfMultiDay,
+            CertificateAfter = activity.Certification.DaysRequired,
+            Days = activity.Timeline.DaysIfMultiDay,
             CourseDays = PlannedDays.CourseDays(activity.Facts),
             Welcome = activity.Facts.Welcome,
             MovedFrom = activity.Facts.MovedFrom,
@@ -75,13 +75,13 @@ internal static class ActivityViews
         )
         {
             Details = registrant?.Details,
-            Days = activity.State.DaysAttendedBy(registration),
+            Days = activity.State.Timeline.DaysAttendedBy(registration),
             ActivityState = activity.State.State,
             Changed = registration.Changed,
             IsMuted = registration.RepeatOf is not null,
             HasTooFewDays =
                 (registration.State == RegistrationState.Attended || registration.LeftAfterAttending)
-                && activity.State.CheckCanCertify(registration.Id) is not null,
+                && activity.State.Certification.CheckCanCertify(registration.Id) is not null,
             MustChoose =
                 registration.ChooseUntil is not null
                 && (

@@ -44,8 +44,7 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
         by.IsOperator || by.Organisation == activity.Owner ? null : by.Organisation;
 
     /// <summary>Whatever shows who comes needs a recent sign-in, because telephones get lost.</summary>
-    public Refusal? SeeNamesRefusal =>
-        activity.CheckVisible(by) ?? (by.IsOldSession ? ActivityRefusals.SignInAgain : null);
+    public Refusal? SeeNamesRefusal => activity.CheckVisible(by) ?? CheckRecentSignIn(by);
 
     public Refusal? ListParticipantsRefusal => SeeNamesRefusal ?? CheckIsOrganiser(ActivityRefusals.ListOfOthers);
 
@@ -65,6 +64,8 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
     /// <summary>The messages that were sent while the caller's centre was an organiser.</summary>
     public ImmutableArray<SentMessage> ReadableSentMessages =>
         CanReadParticipants && SeeNamesRefusal is null ? [.. activity.Messages.All.Where(IsReaderOf)] : [];
+
+    public static Refusal? CheckRecentSignIn(Caller by) => by.IsOldSession ? ActivityRefusals.SignInAgain : null;
 
     /// <summary>True for editors of the organisers, unless their key's scopes hide participants.</summary>
     public static bool CanReadParticipantsOf(Caller by, IEnumerable<OrganisationId> organisers) =>

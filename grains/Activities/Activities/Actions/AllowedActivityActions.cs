@@ -53,10 +53,10 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
                 ActivityHaltState.None
             ),
             ActivityAction.AddParticipant => new ParticipantAccess(activity, By).RegisterByNameRefusal is null
-                && activity.CheckSignUpIsOpen(By, now) is null
+                && activity.SignUps.CheckSignUpIsOpen(By, now) is null
                 && ClosedOrganisers.CheckTakesParticipants(activity, IsOwnerClosed, now) is null,
             ActivityAction.SendMessage => activity.SendMessageToParticipants(By, AnyText, now).Refusal is null,
-            ActivityAction.MakeDoorLink => activity.MakeDoorLink(By, AnyText, now).Refusal is null,
+            ActivityAction.MakeDoorLink => activity.Door.MakeDoorLink(By, AnyText, now).Refusal is null,
             ActivityAction.Report => CanPublishReport(),
             ActivityAction.Copy => CanCopy(),
             ActivityAction.RemoveOrganiser => OrganiserRemovals.CheckIsOwner(activity, By) is null,

@@ -7,7 +7,7 @@ namespace NetworkBackend.Activities.Actions;
 internal sealed class AllowedRegistrationActions(Activity activity, Caller by, DateOnly? day, DateTimeOffset now)
 {
     public bool ChecksInAddedPeople =>
-        activity.CheckTakesAttendance(day, now) is null && !activity.Schedule.IsBetweenDays(now);
+        activity.Attendance.CheckTakesAttendance(day, now) is null && !activity.Schedule.IsBetweenDays(now);
 
     public ImmutableArray<RegistrationAction> For(RegistrationId id, bool isOwn = false, bool waitsForCall = false) =>
         activity.Seats.FindRegistration(id) is { } registration
@@ -17,20 +17,28 @@ internal sealed class AllowedRegistrationActions(Activity activity, Caller by, D
     private bool Allows(RegistrationAction action, Registration registration, bool isOwn, bool waitsForCall) =>
         action switch
         {
-            RegistrationAction.AcceptOffer => HasEffect(activity.AcceptSeatOffer(registration.Id, now, waitsForCall)),
+            RegistrationAction.AcceptOffer => HasEffect(
+                activity.Bookings.AcceptSeatOffer(registration.Id, now, waitsForCall)
+            ),
 
             // Confirming would not take an offered seat, while accepting answers both questions.
             RegistrationAction.Confirm => registration.State != RegistrationState.Offered
-                && HasEffect(activity.ChooseAttendanceMode(registration.Id, registration.Mode, now)),
+                && HasEffect(activity.Bookings.ChooseAttendanceMode(registration.Id, registration.Mode, now)),
             RegistrationAction.SwitchMode => CanAskForSeats(
-                activity.ChooseAttendanceMode(registration.Id, Activity.OppositeMode(registration.Mode), now)
+                activity.Bookings.ChooseAttendanceMode(registration.Id, Activity.OppositeMode(registration.Mode), now)
             ),
             RegistrationAction.Resize => CanAskForSeats(
-                activity.ResizeParty(registration.Id, registration.Party + 1, now)
+                activity.Bookings.ResizeParty(registration.Id, registration.Party + 1, now)
             ),
-            RegistrationAction.Cancel => HasEffect(activity.CancelOrUndoRegistration(registration.Id, isOwn, now)),
-            RegistrationAction.CheckIn => HasEffect(activity.RecordAttendance(by, registration.Id, now, day)),
-            RegistrationAction.UndoCheckIn => HasEffect(activity.TakeBackAttendance(by, registration.Id, day)),
+            RegistrationAction.Cancel => HasEffect(
+                activity.Bookings.CancelOrUndoRegistration(registration.Id, isOwn, now)
+            ),
+            RegistrationAction.CheckIn => HasEffect(
+                activity.Attendance.RecordAttendance(by, registration.Id, now, day)
+            ),
+            RegistrationAction.UndoCheckIn => HasEffect(
+                activity.Attendance.TakeBackAttendance(by, registration.Id, day)
+            ),
             _ => false,
         };
 

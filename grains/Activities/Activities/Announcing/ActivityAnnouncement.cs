@@ -61,7 +61,9 @@ internal static partial class ActivityAnnouncement
         };
         var time = activity.HaltState == ActivityHaltState.Postponed ? null : words.FormatTimes(activity.Times);
         var organisersLabel = organisers.Count == 1 ? words.Organiser : words.Organisers;
-        var signUp = activity.IsRegistrationOpen ? words.SignUpDeadlineSentence(activity.Facts.SignUpUntil) : null;
+        var signUp = activity.Timeline.IsRegistrationOpen
+            ? words.SignUpDeadlineSentence(activity.Facts.SignUpUntil)
+            : null;
         var summary = (profile.Summary ?? "").Split('\n').Select(EscapeMarkdown);
         var link = profile.Url is { } url ? $"{words.More}: <{new Uri(url).AbsoluteUri}>" : null;
         string?[] paragraphs =

@@ -114,5 +114,7 @@ internal sealed record AnnounceActivityMessage(
                 after.IsListed
             )
         && before.Facts.SignUpUntil == after.Facts.SignUpUntil
-        && (after.Phase >= ActivityPhase.Held || before.IsRegistrationOpen == after.IsRegistrationOpen);
+        && (
+            after.Phase >= ActivityPhase.Held || before.Timeline.IsRegistrationOpen == after.Timeline.IsRegistrationOpen
+        );
 }

@@ -12,7 +12,7 @@ internal sealed partial class ActivityGrain : IActivityAttendance
     ) =>
         Execute(
             command,
-            it => it.RecordAttendance(command.By, mark.Id, Clock.Now(), mark.Day),
+            it => it.Attendance.RecordAttendance(command.By, mark.Id, Clock.Now(), mark.Day),
             it => it.ToView(mark.Id),
             cancellation
         );
@@ -24,7 +24,7 @@ internal sealed partial class ActivityGrain : IActivityAttendance
     ) =>
         Execute(
             command,
-            it => it.TakeBackAttendance(command.By, mark.Id, mark.Day),
+            it => it.Attendance.TakeBackAttendance(command.By, mark.Id, mark.Day),
             it => it.ToView(mark.Id),
             cancellation
         );

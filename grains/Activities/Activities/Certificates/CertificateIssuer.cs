@@ -37,7 +37,7 @@ internal sealed class CertificateIssuer(
     {
         var (registrant, visibilityRefusal) = await lookup.FindForSeatAccess(by, id, cancellation);
         var state = activity.State;
-        var refusal = visibilityRefusal ?? state.CheckCanCertify(id);
+        var refusal = visibilityRefusal ?? state.Certification.CheckCanCertify(id);
         if (refusal is not null)
         {
             return refusal;

@@ -28,7 +28,7 @@ internal static class ClosedOrganisers
 
         if (centre == activity.Owner)
         {
-            return activity.IsRegistrationOpen ? new RegistrationClosed(now) : Decision.AlreadySo;
+            return activity.Timeline.IsRegistrationOpen ? new RegistrationClosed(now) : Decision.AlreadySo;
         }
 
         var isOrganiserOrInvitee = activity.OrganisersAndInvitees.Contains(centre);

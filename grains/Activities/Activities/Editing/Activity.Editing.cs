@@ -270,7 +270,7 @@ internal sealed partial record Activity
         {
             events.Add(new ActivityChanged(facts, rules, now));
             events.AddRange(
-                ToChangeEvents(Seats, With(events).CapOffersAtNextDayStart(SeatAllocation.Unchanged(Seats), now))
+                Seats.EventsFor(With(events).Waitlist.CapOffersAtNextDayStart(SeatAllocation.Unchanged(Seats), now))
             );
         }
 
@@ -287,7 +287,7 @@ internal sealed partial record Activity
         // Seats reserved for a large party become available when it may be skipped more often.
         if (seats != CurrentSeatPlan || rules.MostPasses != SeatRules.MostPasses)
         {
-            events.AddRange(With(events).FillFreeSeats(SeatCause.MoreSeats, now));
+            events.AddRange(With(events).Waitlist.FillFreeSeats(SeatCause.MoreSeats, now));
         }
 
         return events.Count == 0 ? Decision.AlreadySo : events.ToImmutableArray();

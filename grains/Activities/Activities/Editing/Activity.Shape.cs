@@ -326,7 +326,7 @@ internal sealed partial record Activity
         {
             HasOtherPlace = hasOtherPlace,
             SignUpUntil = schedule.Value.SignUpUntil,
-            CertificateAfter = DaysRequiredAfterChangeTo(times!, schedule.Value.Programme),
+            CertificateAfter = Certification.DaysRequiredAfterChangeTo(times!, schedule.Value.Programme),
         };
         var isSameShape = HaltState == With(reshaped).HaltState && format == Format && !isRescheduled && !hasOtherPlace;
         reshaped = reshaped with { Told = isSameShape ? null : OrganisersOtherThanCaller(by), By = by.Organisation };
@@ -415,21 +415,24 @@ internal sealed partial record Activity
         // An activity that was not postponed in time has kept its seats for the attendance counts. They are released
         // once it is resumed.
         var knownAllocation = reshaped.AreRegistrantsForgotten
-            ? CancelRemainingAsErased(SeatAllocation.Unchanged(reshaped.Seats))
+            ? SeatAllocation.Unchanged(reshaped.Seats).CancelRemainingAsErased()
             : SeatAllocation.Unchanged(reshaped.Seats);
         var asksAgain = UnansweredChoiceRule == Unanswered.Keep && reshaped.UnansweredChoiceRule == Unanswered.Release;
         var isHalted = reshaped.HaltState != ActivityHaltState.None;
         var allocation = isHalted
             ? SuspendOffersAndChoices(knownAllocation)
             : reshaped.ReallocateSeats(knownAllocation, ModesWithLessRoom(seats), moved, asksAgain, now);
-        foreach (var change in ToChangeEvents(reshaped.Seats, allocation))
+        foreach (var change in reshaped.Seats.EventsFor(allocation))
         {
             yield return change;
         }
 
         // An activity that was over at the upgrade has kept its concealed repeats, and can get a new date.
         if (
-            (reshaped with { Seats = allocation.ResultingSeats }).ConvertRepeatsToRealRegistrations(now) is
+            (reshaped with { Seats = allocation.ResultingSeats }).Waitlist.ConvertRepeats(
+                reshaped.AreRegistrantsForgotten,
+                now
+            ) is
             { Repeats.IsEmpty: false } converted
         )
         {
@@ -497,8 +500,8 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        var allocator = SeatAllocatorAt(now);
-        var until = ChoiceDeadline(now);
+        var allocator = Waitlist.AllocatorAt(now);
+        var until = Waitlist.ChoiceDeadline(now);
         var attended = allocation.ResultingSeats.All.Values.Where(it =>
             it.State == RegistrationState.Attended || it.LeftAfterAttending
         );
@@ -544,8 +547,8 @@ internal sealed partial record Activity
             moved || asksAgain
                 ? AskToChooseAttendanceMode(askedAllocation, until, it => moved || it.ChooseUntil is not null)
                 : askedAllocation;
-        reminded = CapOffersAtNextDayStart(reminded, now);
-        return IsAllocatingSeats(now) ? allocator.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
+        reminded = Waitlist.CapOffersAtNextDayStart(reminded, now);
+        return Timeline.IsAllocatingSeats(now) ? allocator.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
     }
 
     /// <summary>Asks the matching registrants to choose until the given time.</summary>

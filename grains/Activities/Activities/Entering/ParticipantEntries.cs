@@ -53,7 +53,11 @@ internal sealed class ParticipantEntries(
         CancellationToken cancellation
     )
     {
-        var registration = activity.State.NewRegistrationByCentre(addition.Centre, addition.Details, addition.Party);
+        var registration = activity.State.SignUps.NewRegistrationByCentre(
+            addition.Centre,
+            addition.Details,
+            addition.Party
+        );
         var entered = await RegisterByName(command, registration, cancellation);
         if (!entered.Succeeded || !addition.HasCome || activity.State.Schedule.IsBetweenDays(activity.Now))
         {
@@ -65,7 +69,7 @@ internal sealed class ParticipantEntries(
         var stepCommand = pseudonyms.WithDigestedFingerprint(command).Step("attend");
         var attended = await activity.Execute(
             stepCommand,
-            it => it.RecordAttendance(command.By, id, activity.Now, addition.Day),
+            it => it.Attendance.RecordAttendance(command.By, id, activity.Now, addition.Day),
             CancellationToken.None
         );
         return attended.Succeeded ? attended.Select(it => it.ToView(id)) : entered;

@@ -261,14 +261,14 @@ internal sealed class ResentParticipantEntries(
         if (before.Mode != after.Mode)
         {
             refusal = await ExecuteStep("mode", it =>
-                it.ChooseAttendanceMode(registration.Id, sentRegistration.Mode, activity.Now)
+                it.Bookings.ChooseAttendanceMode(registration.Id, sentRegistration.Mode, activity.Now)
             );
         }
 
         if (refusal is null && before.Party != after.Party)
         {
             refusal = await ExecuteStep("party", it =>
-                it.ResizePartyFor(command.By, registration.Id, sentRegistration.Party, activity.Now)
+                it.SignUps.ResizePartyFor(command.By, registration.Id, sentRegistration.Party, activity.Now)
             );
         }
 

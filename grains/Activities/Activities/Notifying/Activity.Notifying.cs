@@ -262,7 +262,7 @@ internal sealed partial record Activity
     private bool HasArrivedForOnlyDay(Registration registration) =>
         registration.State == RegistrationState.Attended
         && HaltState == ActivityHaltState.None
-        && DaysIfMultiDay.IsEmpty
+        && Timeline.DaysIfMultiDay.IsEmpty
         && CourseHistory?.Dropped.Any() != true;
 
     /// <summary>A calendar's doubt is left out: participants hear of the change that follows it, and so only once.</summary>
@@ -311,7 +311,7 @@ internal sealed partial record Activity
             where registration.IsSeatedOrWaiting
             group registration.Id by ChangedAspectsFor(registration, aspects) into same
             where same.Key != ScheduleAspects.None
-            from some in same.Chunk(MaxChangesPerEvent)
+            from some in same.Chunk(SeatEvents.MaxChangesPerEvent)
             select new ParticipantsNotified([.. some], same.Key, HasReason: isReshaped, now) { Days = difference.Days }
         );
         return notices;

@@ -72,7 +72,7 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         Command command = new(Caller.System, $"{Id}:mailed:{offer.Registration}@{offer.Until.UtcTicks}", "");
         var outcome = await Execute(
             command,
-            it => it.ExtendSeatOffer(offer, Clock.Now()),
+            it => it.AnswerDeadlines.ExtendSeatOffer(offer, Clock.Now()),
             cancellation,
             CommandOptions.SkipsEmptyCommand
         );
@@ -154,7 +154,7 @@ internal sealed partial class ActivityGrain : IActivityNotifying
     public async Task<DateTimeOffset?> PreviewRestartedOfferDeadline(RegistrationId id, CancellationToken cancellation)
     {
         var current = await Read(cancellation);
-        return current.State.RestartedOfferDeadline(id, Clock.Now());
+        return current.State.AnswerDeadlines.RestartedOfferDeadline(id, Clock.Now());
     }
 
     private async Task<ImmutableArray<AffectedParticipant>> AffectedParticipants(

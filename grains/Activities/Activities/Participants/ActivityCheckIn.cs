@@ -22,7 +22,7 @@ internal sealed class ActivityCheckIn(
         var access = await FindStaffAccess(by, cancellation);
         var outcome = await activity.Execute(
             command,
-            it => it.MakeDoorLink(by with { Generation = generation }, id, activity.Now, access?.Demotions),
+            it => it.Door.MakeDoorLink(by with { Generation = generation }, id, activity.Now, access?.Demotions),
             cancellation
         );
         return outcome.Select(it => ToDoorLink(it.State.DoorLinkKey!));
@@ -30,7 +30,7 @@ internal sealed class ActivityCheckIn(
 
     public async Task<Refusal?> WithdrawDoorLink(Command command, CancellationToken cancellation)
     {
-        var outcome = await activity.Execute(command, it => it.WithdrawDoorLink(command.By), cancellation);
+        var outcome = await activity.Execute(command, it => it.Door.WithdrawDoorLink(command.By), cancellation);
         return outcome.Refusal;
     }
 
@@ -60,7 +60,7 @@ internal sealed class ActivityCheckIn(
         }
 
         var view = ActivityViews.Of(activity.Id, activity.State, reason: null, Caller.Public);
-        if (!activity.State.IsCheckInOpen(activity.Now))
+        if (!activity.State.Door.IsCheckInOpen(activity.Now))
         {
             return new CheckInList(view, IsOpen: false, People: []);
         }
@@ -84,11 +84,11 @@ internal sealed class ActivityCheckIn(
         {
             Arrived = expected.Where(it => StateOf(it.Id) == RegistrationState.Attended).Sum(it => it.Party),
             Expected = expected.Sum(it => it.Party),
-            AllowsUndo = !activity.State.IsAttendanceFinal,
+            AllowsUndo = !activity.State.Attendance.IsFinal,
         };
 
         RegistrationState StateOf(RegistrationId id) =>
-            activity.State.StateAtTheDoor(activity.State.Seats.FindRegistration(id)!, activity.Now);
+            activity.State.Door.StateAtTheDoor(activity.State.Seats.FindRegistration(id)!, activity.Now);
     }
 
     public async Task<Refusal?> SetAttendanceByDoorLink(
@@ -107,14 +107,14 @@ internal sealed class ActivityCheckIn(
         var anonymous = command with { By = Caller.Public };
         var outcome = await activity.Execute(
             anonymous,
-            it => it.SetAttendanceByDoorLink(door, id, isHere, activity.Now),
+            it => it.Door.SetAttendanceByDoorLink(door, id, isHere, activity.Now),
             cancellation
         );
         return outcome.Refusal;
     }
 
     private CheckInLink ToDoorLink(CheckInLinkKey door) =>
-        new(pseudonyms.DoorLinkCode(activity.Id, door), activity.State.DoorLinkExpiresAt);
+        new(pseudonyms.DoorLinkCode(activity.Id, door), activity.State.Door.LinkExpiresAt);
 
     /// <summary>The link with this code; null if it does not work.</summary>
     private async Task<CheckInLinkKey?> FindValidLinkByCode(string code, CancellationToken cancellation)
@@ -136,7 +136,7 @@ internal sealed class ActivityCheckIn(
     private async Task<bool> IsLinkValid(CheckInLinkKey door, CancellationToken cancellation)
     {
         if (
-            activity.State.DoorLinkExpiresAt <= activity.Now
+            activity.State.Door.LinkExpiresAt <= activity.Now
             || !activity.ParticipantAccessFor(door.MakerAsCaller).IsOrganiser
         )
         {

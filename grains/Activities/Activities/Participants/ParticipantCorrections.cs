@@ -76,7 +76,7 @@ internal sealed class ParticipantCorrections(
         var recorded = isOwn ? pseudonyms.AnonymiseCommand(command) : command;
         var cancelled = await activity.Execute(
             recorded,
-            it => it.CancelRegistration(id, isOwn, activity.Now).Writing(forget),
+            it => it.Bookings.CancelRegistration(id, isOwn, activity.Now).Writing(forget),
             cancellation
         );
         if (cancelled.Refusal == ActivityRefusals.CountsStay)

@@ -188,7 +188,9 @@ internal sealed class ParticipantLinks(
         };
 
         Decision<ActivityEvent> Resize(Activity state) =>
-            party is { } people ? state.ResizePartyFor(command.By, id, people, activity.Now) : Decision.AlreadySo;
+            party is { } people
+                ? state.SignUps.ResizePartyFor(command.By, id, people, activity.Now)
+                : Decision.AlreadySo;
     }
 
     /// <summary>Staff know what they write themselves. A program only passes on what nobody here has read.</summary>

@@ -140,7 +140,7 @@ internal sealed class Registrar(
         ChangeSeat(
             command,
             request.Id,
-            (it, isOwn) => it.CancelAndEraseNotes(request, isOwn, activity.Now),
+            (it, isOwn) => it.Bookings.CancelAndEraseNotes(request, isOwn, activity.Now),
             cancellation
         );
 
@@ -154,7 +154,7 @@ internal sealed class Registrar(
         return await ChangeSeat(
             command,
             id,
-            (it, _) => it.AcceptSeatOffer(id, activity.Now, waiting.Contains(id)),
+            (it, _) => it.Bookings.AcceptSeatOffer(id, activity.Now, waiting.Contains(id)),
             cancellation
         );
     }
@@ -164,7 +164,7 @@ internal sealed class Registrar(
         RegistrationId id,
         AttendanceMode mode,
         CancellationToken cancellation
-    ) => ChangeSeat(command, id, (it, _) => it.ChooseAttendanceMode(id, mode, activity.Now), cancellation);
+    ) => ChangeSeat(command, id, (it, _) => it.Bookings.ChooseAttendanceMode(id, mode, activity.Now), cancellation);
 
     /// <summary>
     /// Records a registration together with its registrant. Call it within <see cref="RunOneAtATime"/>.
@@ -183,7 +183,7 @@ internal sealed class Registrar(
 
         // Closing down closes the sign-up, so the many sign-ups of an open activity need not ask the centre.
         var isOwnerClosed =
-            activity.State is { IsPublic: true, IsRegistrationOpen: false }
+            activity.State is { IsPublic: true, Timeline.IsRegistrationOpen: false }
             && await grains.IsClosed(activity.State.Owner, cancellation);
         var registered = await OptimisticWrite.RetryWhileOutdated(async () =>
         {
@@ -194,13 +194,13 @@ internal sealed class Registrar(
             var earlier = isForOther
                 ? await lookup.FilterByKeyScopes(command.By, allRegistrations, cancellation)
                 : (await registrants.FindOwnRegistrations(activity.Id, command.By, cancellation)).Remove(id);
-            var confirmsSeat = getsMail && !activity.State.IsOver(activity.Now);
+            var confirmsSeat = getsMail && !activity.State.Timeline.IsOver(activity.Now);
             Statement[] mail = confirmsSeat ? [ParticipantMail.Add(id, ParticipantMail.SignedUp, activity.Now)] : [];
             var row = RegistrantRows.InsertStatement(activity.Id, registrant, allRegistrations.Length);
             var outcome = await activity.Execute(
                 AnonymiseCommand(command, participant),
                 it =>
-                    it.Register(command.By, id, requested, earlier, activity.Now, first)
+                    it.SignUps.Register(command.By, id, requested, earlier, activity.Now, first)
                         .WithFallbackRefusal(ClosedOrganisers.CheckTakesParticipants(it, isOwnerClosed, activity.Now))
                         .Writing([row, .. mail]),
                 cancellation,

@@ -18,7 +18,7 @@ internal static class RegistrationViews
         public RegistrationView ToView(Registration registration, Registrant? registrant = null) =>
             ActivityViews.Of(activity, registration, registrant) with
             {
-                DetailsUntil = activity.State.ErasureTimeOf(registration),
+                DetailsUntil = activity.State.Retention.ErasureTimeOf(registration),
                 IsErased = activity.State.AreRegistrantsForgotten || registration.Cause == SeatCause.Erased,
                 IsAddedLate = registration.IsAddedLate,
             };

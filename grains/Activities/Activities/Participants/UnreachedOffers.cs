@@ -54,7 +54,7 @@ internal sealed class UnreachedOffers(ActivityRecorder activity, FollowUpRows ro
 
         // The offer can have been answered during the query, and the view must still agree with itself.
         var offer = activity.State.Seats.FindRegistration(view.Id)! with { OfferUntil = view.OfferExpires };
-        var deadline = activity.State.UnreachedOfferDeadline(offer);
+        var deadline = activity.State.Waitlist.UnreachedOfferDeadline(offer);
         return view with
         {
             IsOfferUnreached = true,

@@ -66,7 +66,7 @@ internal sealed partial record Activity
         )
         {
             IsUnlisted = Facts.IsUnlisted,
-            CertificateAfter = DaysRequiredForCertificate,
+            CertificateAfter = Certification.DaysRequired,
         };
         return (plan, null);
     }

@@ -174,7 +174,7 @@ internal sealed partial record Activity
         }
 
         var attended = Seats.All.Values.Where(it => it.State == RegistrationState.Attended);
-        var decisions = attended.Select(it => TakeBackAttendance(by, it.Id));
+        var decisions = attended.Select(it => Attendance.TakeBackAttendance(by, it.Id));
         return [.. decisions.Where(it => it.Refusal is null).SelectMany(it => it.Events)];
     }
 
@@ -206,7 +206,7 @@ internal sealed partial record Activity
                 : null;
         }
 
-        var ticked = Seats.All.Values.Where(it => DaysAttendedBy(it).Contains(day)).Sum(it => it.Party);
+        var ticked = Seats.All.Values.Where(it => Timeline.DaysAttendedBy(it).Contains(day)).Sum(it => it.Party);
         var counted = Reporting.CountedDays.Contains(day)
             ? (Reporting.HeadCount?.Physical ?? 0) + (Reporting.HeadCount?.Digital ?? 0)
             : 0;

@@ -36,6 +36,6 @@ internal static class HeadCounts
         }
 
         var inMode = activity.Seats.All.Values.Where(it => it.Mode == mode);
-        return inMode.Where(it => activity.DaysAttendedBy(it).Contains(day.Value)).Sum(it => it.Party);
+        return inMode.Where(it => activity.Timeline.DaysAttendedBy(it).Contains(day.Value)).Sum(it => it.Party);
     }
 }

@@ -62,7 +62,7 @@ internal static class ReportDecisions
             var isUncounted = report.Counted is { Physical: null, Digital: null } && stored is null;
             var counted = isUncounted ? null : report.Counted;
             var wasHeld = activity.Phase >= ActivityPhase.Held;
-            var hasEnded = wasHeld || (activity.IsGoingAhead && activity.Schedule.IsPast(now));
+            var hasEnded = wasHeld || (activity.Timeline.IsGoingAhead && activity.Schedule.IsPast(now));
 
             // A draft must not end a running activity, which would tell the public that it is over.
             if (!hasEnded && report is { EndsActivity: false, Publishes: false })
@@ -112,7 +112,7 @@ internal static class ReportDecisions
             return Decision.AlreadySo;
         }
 
-        var day = activity.DayToRecordAttendance(day: null, now) ?? Oslo.DayOf(now);
+        var day = activity.Attendance.DayToRecord(day: null, now) ?? Oslo.DayOf(now);
         return HeadCounts.CheckCoversTicks(activity, counted, day)
             ?? activity.Reporting.CountDay(new(counted, day, now));
     }

@@ -113,7 +113,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 context.Now
             ),
             DoorLinkEnded when state.DoorLinkKey?.Id == removal.AffectedIdsOrDates => new CheckInLinkRevoked(),
-            RegistrationCancelled => state.RepeatCancellation(
+            RegistrationCancelled => state.Bookings.RepeatCancellation(
                 new RegistrationId(removal.SubjectParts[0]),
                 Enum.Parse<SeatCause>(removal.SubjectParts[1], true),
                 context.Now

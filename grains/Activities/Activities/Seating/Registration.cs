@@ -119,4 +119,13 @@ internal sealed record Registration(
     public RegistrationId? DuplicateOf { get; init; }
 
     public ParticipantChanges? Changed { get; init; }
+
+    /// <summary>In that state, with no offer or choice left to answer.</summary>
+    public Registration SettledAs(RegistrationState state) =>
+        this with
+        {
+            State = state,
+            OfferUntil = null,
+            ChooseUntil = null,
+        };
 }

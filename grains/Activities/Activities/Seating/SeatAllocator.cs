@@ -8,6 +8,26 @@ internal sealed record SeatAllocation(Seats ResultingSeats, ImmutableArray<Regis
 
     public SeatAllocation WithChangedRegistration(Registration updated) =>
         new(ResultingSeats.WithRegistration(updated), ChangedRegistrations.Add(updated));
+
+    public SeatAllocation WithChangedRegistrations(IEnumerable<Registration> updated) =>
+        updated.Aggregate(this, (allocation, registration) => allocation.WithChangedRegistration(registration));
+
+    public SeatAllocation CancelWithRepeats(Registration target, SeatCause cause, DateTimeOffset now)
+    {
+        var repeats = ResultingSeats.RepeatedSignUpsOf(target.Id).Where(it => it.IsNeitherCancelledNorAttended);
+        var cancelled = repeats.Prepend(target).Select(it => it.SettledAs(RegistrationState.Cancelled));
+        return WithChangedRegistrations(cancelled.Select(it => it with { Cause = cause, Left = now }));
+    }
+
+    /// <summary>Cancels registrations whose registrant is no longer known, and can neither attend nor be notified.</summary>
+    public SeatAllocation CancelAsErased(IEnumerable<Registration> registrations)
+    {
+        var cancelled = registrations.Select(it => it.SettledAs(RegistrationState.Cancelled));
+        return WithChangedRegistrations(cancelled.Select(it => it with { Cause = SeatCause.Erased }));
+    }
+
+    public SeatAllocation CancelRemainingAsErased() =>
+        CancelAsErased(ResultingSeats.All.Values.Where(it => it.IsNeitherCancelledNorAttended));
 }
 
 /// <summary>

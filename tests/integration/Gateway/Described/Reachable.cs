@@ -51,7 +51,7 @@ internal sealed class Reachable
         "OutagePages.GetLivePageUnlessOutage",
         "AltTextChange",
         "CertificateIssuer.IssueToCompanion",
-        "Registrar.CancelIfUnchanged",
+        "Bookings.CancelIfUnchanged",
         "CommentDecisions.CheckShownRecipients",
         "CommentDecisions.WriteToAllAfter",
         "IMailerGrain.SendQueuedMail",

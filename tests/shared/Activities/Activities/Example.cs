@@ -97,7 +97,7 @@ internal static class Example
         OrganisationId? shareOf = null
     ) =>
         current.After(activity =>
-            activity.Register(Person(number, shareOf), Id(number), SeatRequest(mode, party, shareOf), [], Noon)
+            activity.SignUps.Register(Person(number, shareOf), Id(number), SeatRequest(mode, party, shareOf), [], Noon)
         );
 
     public static Registration Of(this Activity activity, int number) => activity.Seats.FindRegistration(Id(number))!;

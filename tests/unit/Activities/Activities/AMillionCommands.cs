@@ -24,10 +24,10 @@ public class AMillionCommands
             var id = active.Count == 0 ? default : active[random.Next(active.Count)];
             var decision = (random.Next(active.Count > capacity * 2 ? 4 : 6), active.Count) switch
             {
-                (0 or 1, > 0) => activity.CancelRegistration(id, true, now),
-                (2, > 0) => activity.AcceptSeatOffer(id, now),
+                (0 or 1, > 0) => activity.Bookings.CancelRegistration(id, true, now),
+                (2, > 0) => activity.Bookings.AcceptSeatOffer(id, now),
                 (3, _) => activity.ApplyDueChanges(now),
-                _ => activity.Register(
+                _ => activity.SignUps.Register(
                     Person(++number),
                     Id(number),
                     SeatRequest(AttendanceMode.Physical, random.Next(5) == 0 ? random.Next(1, 5) : 1),

@@ -12,8 +12,8 @@ public class AskingWhereItStands
     public void a_persons_seat_is_the_active_one_among_all_their_registrations()
     {
         var again = opened
-            .After(it => it.CancelRegistration(Id(1), isOwn: true, Noon))
-            .After(it => it.Register(Person(1), Id(3), SeatRequest(), [Id(1)], Noon));
+            .After(it => it.Bookings.CancelRegistration(Id(1), isOwn: true, Noon))
+            .After(it => it.SignUps.Register(Person(1), Id(3), SeatRequest(), [Id(1)], Noon));
         Assert.Equal(Id(3), again.StatusForCaller(Person(1), [Id(1), Id(3)], Noon).Seat);
         Assert.Null(again.StatusForCaller(Person(1), [Id(1)], Noon).Seat);
         Assert.Null(again.StatusForCaller(Person(9), [], Noon).Seat);

@@ -22,7 +22,7 @@ public class AttendingByDay
 
     [Fact]
     public void a_course_has_every_day_from_the_first_to_the_last() =>
-        Assert.Equal(days, course.DaysIfMultiDay.AsEnumerable());
+        Assert.Equal(days, course.Timeline.DaysIfMultiDay.AsEnumerable());
 
     [Fact]
     public void a_course_with_sessions_on_several_days_has_only_the_programmes_days()
@@ -46,7 +46,7 @@ public class AttendingByDay
         );
         Assert.Equal(
             [days[0], days[0].AddDays(7), days[0].AddDays(14), days[0].AddDays(21)],
-            weekly.DaysIfMultiDay.AsEnumerable()
+            weekly.Timeline.DaysIfMultiDay.AsEnumerable()
         );
     }
 
@@ -58,19 +58,22 @@ public class AttendingByDay
                 {
                     Time = new(new(null, first.Date.AddHours(from)), new(null, first.Date.AddHours(to)), null),
                 }
-            ).DaysIfMultiDay
+            ).Timeline.DaysIfMultiDay
         );
 
     [Fact]
     public void a_check_in_without_a_day_counts_for_the_current_course_day()
     {
-        var current = course.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0, -3)));
+        var current = course.After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(0, -3)));
         Assert.Equal([days[0]], DaysOf(current));
-        Assert.Equal("so", OutcomeCode(current.RecordAttendance(Editor(Sagatun), Id(1), Time(0, 6.5)))); // half past midnight
-        Assert.Equal(days[..2], DaysOf(current.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(1)))));
+        Assert.Equal("so", OutcomeCode(current.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(0, 6.5)))); // half past midnight
+        Assert.Equal(
+            days[..2],
+            DaysOf(current.After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(1))))
+        );
         Assert.Equal(
             [days[0], days[3]],
-            DaysOf(current.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(9))))
+            DaysOf(current.After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(9))))
         );
     }
 
@@ -78,26 +81,29 @@ public class AttendingByDay
     public void a_certificate_needs_the_minimum_number_of_attended_days()
     {
         var two = course
-            .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0)))
-            .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(3), days[1]));
+            .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(0)))
+            .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(3), days[1]));
         Assert.Equal(
             ("certificate.too_few_days", "The person was there on 2 of 4 days. The certificate needs 3."),
-            (two.CheckCanCertify(Id(1))?.Code, two.CheckCanCertify(Id(1))?.Detail)
+            (two.Certification.CheckCanCertify(Id(1))?.Code, two.Certification.CheckCanCertify(Id(1))?.Detail)
         );
-        Assert.Null(two.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(3))).CheckCanCertify(Id(1)));
+        Assert.Null(
+            two.After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(3)))
+                .Certification.CheckCanCertify(Id(1))
+        );
     }
 
     [Fact]
     public void undoing_a_check_in_removes_one_day_and_the_last_day_removes_the_attendance()
     {
         var two = course
-            .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0)))
-            .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(1)));
-        Assert.Equal("so", OutcomeCode(two.TakeBackAttendance(Editor(Sagatun), Id(1), days[3])));
-        var one = two.After(it => it.TakeBackAttendance(Editor(Sagatun), Id(1)));
+            .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(0)))
+            .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(1)));
+        Assert.Equal("so", OutcomeCode(two.Attendance.TakeBackAttendance(Editor(Sagatun), Id(1), days[3])));
+        var one = two.After(it => it.Attendance.TakeBackAttendance(Editor(Sagatun), Id(1)));
         Assert.Equal([days[0]], DaysOf(one));
         Assert.Equal((1, 1), (two.Seats.Physical!.Attended, one.Seats.Physical!.Attended));
-        var none = one.After(it => it.TakeBackAttendance(Editor(Sagatun), Id(1), days[0]));
+        var none = one.After(it => it.Attendance.TakeBackAttendance(Editor(Sagatun), Id(1), days[0]));
         Assert.Equal((RegistrationState.Registered, 0), (none.Of(1).State, none.Seats.Physical!.Attended));
         Assert.Empty(DaysOf(none));
     }
@@ -107,11 +113,11 @@ public class AttendingByDay
     {
         Assert.Equal(
             "registration.not_a_day",
-            OutcomeCode(course.RecordAttendance(Editor(Sagatun), Id(1), Time(9), days[3].AddDays(1)))
+            OutcomeCode(course.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(9), days[3].AddDays(1)))
         );
         Assert.Equal(
             "activity.not_begun",
-            OutcomeCode(course.RecordAttendance(Editor(Sagatun), Id(1), Time(0), days[1]))
+            OutcomeCode(course.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(0), days[1]))
         );
     }
 
@@ -125,28 +131,28 @@ public class AttendingByDay
         Assert.Null(
             course
                 .After(it => it.Change(new(null, null, null, null, null, null) { CertificateAfter = 0 }))
-                .DaysRequiredForCertificate
+                .Certification.DaysRequired
         );
     }
 
     [Fact]
     public void the_door_shows_and_undoes_only_the_ticks_of_the_current_day()
     {
-        var linked = course.After(it => it.MakeDoorLink(Editor(Sagatun), "one", Noon));
+        var linked = course.After(it => it.Door.MakeDoorLink(Editor(Sagatun), "one", Noon));
         var cameFirst = Tick(linked, isHere: true, day: 0);
         var cameTwice = Tick(cameFirst, isHere: true, day: 1);
 
-        Assert.Equal(RegistrationState.Attended, cameFirst.StateAtTheDoor(cameFirst.Of(1), Time(0, hours: 7)));
-        Assert.Equal(RegistrationState.Registered, cameFirst.StateAtTheDoor(cameFirst.Of(1), Time(1)));
-        Assert.Equal(RegistrationState.Attended, cameTwice.StateAtTheDoor(cameTwice.Of(1), Time(1)));
+        Assert.Equal(RegistrationState.Attended, cameFirst.Door.StateAtTheDoor(cameFirst.Of(1), Time(0, hours: 7)));
+        Assert.Equal(RegistrationState.Registered, cameFirst.Door.StateAtTheDoor(cameFirst.Of(1), Time(1)));
+        Assert.Equal(RegistrationState.Attended, cameTwice.Door.StateAtTheDoor(cameTwice.Of(1), Time(1)));
         var undone = Tick(cameTwice, isHere: false, day: 1);
         Assert.Equal([days[0]], DaysOf(Tick(undone, isHere: false, day: 1)));
 
         static Activity Tick(Activity activity, bool isHere, int day) =>
-            activity.After(activity.SetAttendanceByDoorLink(activity.DoorLinkKey!, Id(1), isHere, Time(day)));
+            activity.After(activity.Door.SetAttendanceByDoorLink(activity.DoorLinkKey!, Id(1), isHere, Time(day)));
     }
 
-    private static DateOnly[] DaysOf(Activity activity) => [.. activity.DaysAttendedBy(activity.Of(1))];
+    private static DateOnly[] DaysOf(Activity activity) => [.. activity.Timeline.DaysAttendedBy(activity.Of(1))];
 
     private static Activity Open(NewActivity activity) =>
         Propose(activity)

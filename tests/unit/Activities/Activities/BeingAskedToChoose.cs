@@ -12,9 +12,9 @@ public class BeingAskedToChoose
     [Fact]
     public void choosing_a_mode_clears_the_choice_deadline_and_is_idempotent()
     {
-        var chosen = Smaller().After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon));
+        var chosen = Smaller().After(it => it.Bookings.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon));
         Assert.Null(chosen.Of(3).ChooseUntil);
-        Assert.Equal("so", OutcomeCode(chosen.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon)));
+        Assert.Equal("so", OutcomeCode(chosen.Bookings.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon)));
         Assert.Equal("so", OutcomeCode(chosen.ApplyDueChanges(end)));
     }
 
@@ -32,7 +32,7 @@ public class BeingAskedToChoose
     public void with_the_release_option_participants_without_a_choice_lose_their_seats_at_the_deadline()
     {
         var digital = full.Reshaped(To(ActivityShape.Digital, digital: 2) with { Unanswered = Unanswered.Release })
-            .After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon));
+            .After(it => it.Bookings.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon));
         Assert.Equal(
             [
                 (Id(1), RegistrationState.Cancelled, SeatCause.NotChosen),
@@ -62,8 +62,9 @@ public class BeingAskedToChoose
     [Fact]
     public void accepting_an_offered_seat_clears_the_choice_deadline()
     {
-        var offered = Smaller(Unanswered.Release).After(it => it.CancelRegistration(Id(1), true, Noon.AddDays(6)));
-        var accepted = offered.After(it => it.AcceptSeatOffer(Id(3), Noon.AddDays(6)));
+        var offered = Smaller(Unanswered.Release)
+            .After(it => it.Bookings.CancelRegistration(Id(1), true, Noon.AddDays(6)));
+        var accepted = offered.After(it => it.Bookings.AcceptSeatOffer(Id(3), Noon.AddDays(6)));
         Assert.Null(accepted.Of(3).ChooseUntil);
         Assert.Equal("so", OutcomeCode(accepted.ApplyDueChanges(end)));
     }
@@ -71,9 +72,10 @@ public class BeingAskedToChoose
     [Fact]
     public void a_seat_offer_can_still_be_accepted_at_the_choice_deadline()
     {
-        var offered = Smaller(Unanswered.Release).After(it => it.CancelRegistration(Id(1), true, Noon.AddDays(6)));
+        var offered = Smaller(Unanswered.Release)
+            .After(it => it.Bookings.CancelRegistration(Id(1), true, Noon.AddDays(6)));
         Assert.Equal("so", OutcomeCode(offered.ApplyDueChanges(end)));
-        Assert.Equal("yes", OutcomeCode(offered.AcceptSeatOffer(Id(3), end)));
+        Assert.Equal("yes", OutcomeCode(offered.Bookings.AcceptSeatOffer(Id(3), end)));
     }
 
     /// <summary>Who was told that not answering costs nothing, has as long as all others once it does.</summary>
@@ -83,7 +85,7 @@ public class BeingAskedToChoose
         var late = end.AddMinutes(-1);
         var change = To(ActivityShape.Digital, digital: 9) with { Unanswered = Unanswered.Release };
         var again = full.Reshaped(To(ActivityShape.Digital))
-            .After(it => it.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+            .After(it => it.Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
             .Reshaped(change, late);
         Assert.Equal([null, late.AddDays(7), late.AddDays(7)], again.Seats.All.Values.Select(it => it.ChooseUntil));
         Assert.Equal("so", OutcomeCode(again.ApplyDueChanges(end)));

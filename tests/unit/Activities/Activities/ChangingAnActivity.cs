@@ -71,7 +71,7 @@ public class ChangingAnActivity
     [Fact]
     public void registrations_and_cancellations_do_not_raise_the_revision()
     {
-        var come = Opened.RegisterEach(1).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var come = Opened.RegisterEach(1).After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(Opened.Revision, come.Revision);
         Assert.Equal(Opened.Revision + 1, come.After(come.Change(title)).Revision);
     }

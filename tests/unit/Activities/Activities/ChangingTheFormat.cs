@@ -163,8 +163,8 @@ public class ChangingTheFormat
     {
         var back = physical.Reshaped(To(ActivityShape.Digital)).Reshaped(To(ActivityShape.Hybrid, 3));
         Assert.All(back.Seats.All.Values, it => Assert.Equal(AttendanceMode.Digital, it.Mode));
-        var chosen = back.After(it => it.ChooseAttendanceMode(Id(5), AttendanceMode.Digital, Noon))
-            .After(it => it.ChooseAttendanceMode(Id(4), AttendanceMode.Physical, Noon));
+        var chosen = back.After(it => it.Bookings.ChooseAttendanceMode(Id(5), AttendanceMode.Digital, Noon))
+            .After(it => it.Bookings.ChooseAttendanceMode(Id(4), AttendanceMode.Physical, Noon));
         Assert.Equal((null, null), (chosen.Of(4).ChooseUntil, chosen.Of(5).ChooseUntil));
         Assert.Equal((1, 4), (chosen.Seats.Physical!.Taken, chosen.Seats.Digital!.Taken));
     }

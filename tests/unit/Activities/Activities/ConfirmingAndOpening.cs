@@ -66,7 +66,7 @@ public class ConfirmingAndOpening
     {
         var full = OpenWith(new(new(1, []), null, null)).RegisterEach(1);
         Assert.Equal(ActivityState.Full, full.State);
-        Assert.Equal(ActivityState.Open, full.After(full.CancelRegistration(Id(1), true, Noon)).State);
+        Assert.Equal(ActivityState.Open, full.After(full.Bookings.CancelRegistration(Id(1), true, Noon)).State);
         Assert.Equal("so", OutcomeCode(full.OpenRegistration(Editor(Sagatun), null, Noon)));
     }
 

@@ -115,7 +115,7 @@ public class EndingACall
             Then = ActivityStep.Open,
         };
         Record(_activity.Propose(Editor(Sagatun), course, ActivityContext.Empty, Noon));
-        Record(_activity.Register(Person(1), Id(1), SeatRequest(), [], Noon));
+        Record(_activity.SignUps.Register(Person(1), Id(1), SeatRequest(), [], Noon));
     }
 
     private void Reshape(ScheduleChange change, DateTimeOffset now)

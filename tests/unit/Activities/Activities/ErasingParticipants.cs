@@ -27,15 +27,18 @@ public class ErasingParticipants
     [Fact]
     public void a_participant_is_erased_a_week_after_cancelling()
     {
-        var left = one.RegisterEach(1).After(it => it.CancelRegistration(Id(1), true, Noon));
-        Assert.Equal((inAWeek, inAWeek), (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1))));
+        var left = one.RegisterEach(1).After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
+        Assert.Equal((inAWeek, inAWeek), (left.NextAutomaticChangeAt, left.Retention.ErasureTimeOf(left.Of(1))));
         Assert.Equal("so", OutcomeCode(left.ApplyDueChanges(inAWeek.AddTicks(-1))));
 
         var due = left.ApplyDueChanges(inAWeek);
         Assert.Equal(RegistrationIds(1), RegistrantErasure.Of(due).RegistrantsToErase);
         var after = left.After(due);
         Assert.Equal((RegistrationState.Cancelled, SeatCause.Erased), (after.Of(1).State, after.Of(1).Cause));
-        Assert.Equal((Ends.AddDays(90), null), (after.NextAutomaticChangeAt, after.ErasureTimeOf(after.Of(1))));
+        Assert.Equal(
+            (Ends.AddDays(90), null),
+            (after.NextAutomaticChangeAt, after.Retention.ErasureTimeOf(after.Of(1)))
+        );
     }
 
     [Fact]
@@ -52,7 +55,7 @@ public class ErasingParticipants
         var left = one.RegisterEach([1, 2]).With(new SeatsChanged([earlier]));
         Assert.Equal(
             (Ends.AddDays(90), Ends.AddDays(90)),
-            (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1)))
+            (left.NextAutomaticChangeAt, left.Retention.ErasureTimeOf(left.Of(1)))
         );
     }
 
@@ -61,14 +64,14 @@ public class ErasingParticipants
     {
         var left = one.RegisterEach(1)
             .After(it => it.Change(Keep(0)))
-            .After(it => it.CancelRegistration(Id(1), true, Starts.AddHours(-1)));
-        Assert.Equal((Ends, Ends), (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1))));
+            .After(it => it.Bookings.CancelRegistration(Id(1), true, Starts.AddHours(-1)));
+        Assert.Equal((Ends, Ends), (left.NextAutomaticChangeAt, left.Retention.ErasureTimeOf(left.Of(1))));
     }
 
     [Fact]
     public void an_expired_offer_erases_the_participants_notes_but_not_yet_the_participant()
     {
-        var offered = one.RegisterEach([1, 2]).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var offered = one.RegisterEach([1, 2]).After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
         var expired = RegistrantErasure.Of(offered.ApplyDueChanges(Noon.AddHours(SeatRules.Usual.OfferHours)));
         Assert.Equal(RegistrationIds(2), expired.RegistrationsWithNotesToErase);
         Assert.Empty(expired.RegistrantsToErase);
@@ -77,19 +80,19 @@ public class ErasingParticipants
     [Fact]
     public void the_seat_of_an_erased_colleague_is_offered_to_the_waiting_list()
     {
-        var released = one.RegisterEach([1, 2]).After(it => it.ReleaseSeatsOfErased([Id(1)], Noon));
+        var released = one.RegisterEach([1, 2]).After(it => it.Bookings.ReleaseSeatsOfErased([Id(1)], Noon));
         Assert.Equal(
             (RegistrationState.Cancelled, RegistrationState.Offered),
             (released.Of(1).State, released.Of(2).State)
         );
-        Assert.Equal("so", OutcomeCode(released.ReleaseSeatsOfErased([Id(1)], Noon)));
-        Assert.Equal("so", OutcomeCode(one.RegisterEach(1).ReleaseSeatsOfErased([Id(1)], Starts)));
+        Assert.Equal("so", OutcomeCode(released.Bookings.ReleaseSeatsOfErased([Id(1)], Noon)));
+        Assert.Equal("so", OutcomeCode(one.RegisterEach(1).Bookings.ReleaseSeatsOfErased([Id(1)], Starts)));
     }
 
     [Fact]
     public void the_erasure_time_of_a_cancelled_participant_survives_a_snapshot()
     {
-        var left = one.RegisterEach(1).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var left = one.RegisterEach(1).After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(
             inAWeek,
             Shared.Journals.JournalJson.Read<Activity>(Shared.Journals.JournalJson.Write(left)).NextAutomaticChangeAt

@@ -13,13 +13,13 @@ public class HoldingAnUnreachedOffer
     public void an_unreached_offer_is_held_once_until_the_start_without_a_notification()
     {
         var offered = OfferSeat(Noon);
-        var decision = offered.HoldUnreachedOffers([Id(2)], usualEnd);
+        var decision = offered.AnswerDeadlines.HoldUnreachedOffers([Id(2)], usualEnd);
         var held = offered.After(decision);
 
-        Assert.Empty(offered.HoldUnreachedOffers([Id(2)], usualEnd.AddTicks(-1)).Events);
+        Assert.Empty(offered.AnswerDeadlines.HoldUnreachedOffers([Id(2)], usualEnd.AddTicks(-1)).Events);
         Assert.True(Assert.IsType<SeatsChanged>(Assert.Single(decision.Events)).IsMailed);
         Assert.Equal(Starts, held.Of(2).OfferUntil);
-        Assert.Empty(held.HoldUnreachedOffers([Id(2)], usualEnd).Events);
+        Assert.Empty(held.AnswerDeadlines.HoldUnreachedOffers([Id(2)], usualEnd).Events);
     }
 
     [Fact]
@@ -45,15 +45,15 @@ public class HoldingAnUnreachedOffer
 
     [Fact]
     public void an_offer_that_an_email_has_reached_is_not_held() =>
-        Assert.Empty(OfferSeat(Noon).HoldUnreachedOffers([Id(3)], usualEnd).Events);
+        Assert.Empty(OfferSeat(Noon).AnswerDeadlines.HoldUnreachedOffers([Id(3)], usualEnd).Events);
 
     [Fact]
     public void an_unreached_offer_can_be_accepted_before_its_extension_is_recorded()
     {
-        Assert.Null(OfferSeat(Noon).AcceptSeatOffer(Id(2), usualEnd, waitsForCall: true).Refusal);
+        Assert.Null(OfferSeat(Noon).Bookings.AcceptSeatOffer(Id(2), usualEnd, waitsForCall: true).Refusal);
         Assert.Equal(
             ActivityRefusals.OfferExpired,
-            OfferSeat(Noon).AcceptSeatOffer(Id(2), Starts, waitsForCall: true).Refusal
+            OfferSeat(Noon).Bookings.AcceptSeatOffer(Id(2), Starts, waitsForCall: true).Refusal
         );
     }
 
@@ -61,16 +61,19 @@ public class HoldingAnUnreachedOffer
     public void a_no_to_an_offer_is_refused_after_a_yes_and_can_be_repeated()
     {
         ShownRegistration shown = new(Id(2), RegistrationState.Offered);
-        var accepted = OfferSeat(Noon).After(it => it.AcceptSeatOffer(Id(2), Noon, waitsForCall: true));
-        var declined = OfferSeat(Noon).After(it => it.CancelIfUnchanged(shown, isOwn: false, Noon));
+        var accepted = OfferSeat(Noon).After(it => it.Bookings.AcceptSeatOffer(Id(2), Noon, waitsForCall: true));
+        var declined = OfferSeat(Noon).After(it => it.Bookings.CancelIfUnchanged(shown, isOwn: false, Noon));
 
-        Assert.Equal("registration.changed", accepted.CancelIfUnchanged(shown, isOwn: false, Noon).Refusal?.Code);
+        Assert.Equal(
+            "registration.changed",
+            accepted.Bookings.CancelIfUnchanged(shown, isOwn: false, Noon).Refusal?.Code
+        );
         Assert.Equal(RegistrationState.Cancelled, declined.Of(2).State);
-        Assert.Null(declined.CancelIfUnchanged(shown, isOwn: false, Noon).Refusal);
+        Assert.Null(declined.Bookings.CancelIfUnchanged(shown, isOwn: false, Noon).Refusal);
     }
 
     private static Activity PassTime(Activity activity, DateTimeOffset now) =>
-        activity.After(it => it.HoldUnreachedOffers([Id(2)], now)).After(it => it.ApplyDueChanges(now));
+        activity.After(it => it.AnswerDeadlines.HoldUnreachedOffers([Id(2)], now)).After(it => it.ApplyDueChanges(now));
 
     private static Activity OfferSeat(DateTimeOffset now)
     {
@@ -81,7 +84,9 @@ public class HoldingAnUnreachedOffer
             Pools = new(new(1, []), null, null),
             Then = ActivityStep.Open,
         };
-        return Propose(course).RegisterEach([1, 2, 3]).After(it => it.CancelRegistration(Id(1), isOwn: true, now));
+        return Propose(course)
+            .RegisterEach([1, 2, 3])
+            .After(it => it.Bookings.CancelRegistration(Id(1), isOwn: true, now));
     }
 
     private static ProgrammeSession SessionAt(DateTimeOffset starts) =>

@@ -29,7 +29,7 @@ public class HoldingAndReporting
         );
         Assert.Equal(
             "activity.is_halted",
-            OutcomeCode(come.Halted(shape).RecordAttendance(Editor(Sagatun), Id(1), Ends))
+            OutcomeCode(come.Halted(shape).Attendance.RecordAttendance(Editor(Sagatun), Id(1), Ends))
         );
     }
 
@@ -81,37 +81,40 @@ public class HoldingAndReporting
     {
         Assert.Equal(
             "activity.not_begun",
-            OutcomeCode(come.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3).AddTicks(-1)))
+            OutcomeCode(come.Attendance.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3).AddTicks(-1)))
         );
-        Assert.Equal("yes", OutcomeCode(come.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3))));
-        var current = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
+        Assert.Equal("yes", OutcomeCode(come.Attendance.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3))));
+        var current = come.After(it => it.Attendance.RecordAttendance(Editor(Kbt), Id(1), Starts));
         Assert.Equal(RegistrationState.Attended, current.Of(1).State);
-        Assert.Equal("so", OutcomeCode(current.RecordAttendance(Editor(Kbt), Id(1), Starts)));
-        Assert.Equal("registration.has_begun", OutcomeCode(current.CancelRegistration(Id(1), true, Starts)));
+        Assert.Equal("so", OutcomeCode(current.Attendance.RecordAttendance(Editor(Kbt), Id(1), Starts)));
+        Assert.Equal("registration.has_begun", OutcomeCode(current.Bookings.CancelRegistration(Id(1), true, Starts)));
         Assert.Equal(
             "registration.is_over",
-            OutcomeCode(current.ChooseAttendanceMode(Id(1), AttendanceMode.Physical, Starts))
+            OutcomeCode(current.Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Physical, Starts))
         );
     }
 
     [Fact]
     public void a_check_in_can_be_undone_until_the_activity_is_reported()
     {
-        var current = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
-        var back = current.After(it => it.TakeBackAttendance(Editor(Kbt), Id(1)));
+        var current = come.After(it => it.Attendance.RecordAttendance(Editor(Kbt), Id(1), Starts));
+        var back = current.After(it => it.Attendance.TakeBackAttendance(Editor(Kbt), Id(1)));
         Assert.Equal(RegistrationState.Registered, back.Of(1).State);
-        Assert.Equal("so", OutcomeCode(back.TakeBackAttendance(Editor(Kbt), Id(1))));
+        Assert.Equal("so", OutcomeCode(back.Attendance.TakeBackAttendance(Editor(Kbt), Id(1))));
         var reported = current
             .After(it => it.MarkAsHeld(Editor(Kbt), null, Ends))
             .After(it => it.MarkAsReported(Editor(Kbt), null, Ends));
-        Assert.Equal("activity.is_over", OutcomeCode(reported.TakeBackAttendance(Editor(Kbt), Id(1))));
+        Assert.Equal("activity.is_over", OutcomeCode(reported.Attendance.TakeBackAttendance(Editor(Kbt), Id(1))));
     }
 
     [Fact]
     public void only_organisers_can_undo_a_check_in()
     {
-        var current = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
-        Assert.Equal("activity.not_organiser", OutcomeCode(current.TakeBackAttendance(Editor(Bikuben), Id(1))));
+        var current = come.After(it => it.Attendance.RecordAttendance(Editor(Kbt), Id(1), Starts));
+        Assert.Equal(
+            "activity.not_organiser",
+            OutcomeCode(current.Attendance.TakeBackAttendance(Editor(Bikuben), Id(1)))
+        );
     }
 
     [Fact]
@@ -119,12 +122,12 @@ public class HoldingAndReporting
     {
         var full = OpenWith(new(new(1, []), null, null))
             .RegisterEach([1, 2, 3])
-            .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Starts));
-        var current = full.After(it => it.RecordAttendance(Editor(Sagatun), Id(2), Starts));
+            .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Starts));
+        var current = full.After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(2), Starts));
         Assert.Equal((RegistrationState.Attended, SeatCause.CameAnyway), (current.Of(2).State, current.Of(2).Cause));
         Assert.Equal((2, 1), (current.Seats.Physical!.Attended, current.Seats.Physical.Waiting));
 
-        var back = current.After(it => it.TakeBackAttendance(Editor(Sagatun), Id(2)));
+        var back = current.After(it => it.Attendance.TakeBackAttendance(Editor(Sagatun), Id(2)));
         Assert.Equal(full.Of(2), back.Of(2));
         Assert.Equal(1, back.Seats.Physical!.WaitlistPosition(back.Of(2).Order));
     }
@@ -134,11 +137,11 @@ public class HoldingAndReporting
     {
         var moved = OpenWith(new(new(1, []), null, null), rules: SeatRules.Usual with { OfferHours = 0 })
             .RegisterEach([1, 2])
-            .After(it => it.CancelRegistration(Id(1), true, Noon));
+            .After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
         Assert.Equal((RegistrationState.Registered, SeatCause.Withdrawal), (moved.Of(2).State, moved.Of(2).Cause));
         var back = moved
-            .After(it => it.RecordAttendance(Editor(Sagatun), Id(2), Starts))
-            .After(it => it.TakeBackAttendance(Editor(Sagatun), Id(2)));
+            .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(2), Starts))
+            .After(it => it.Attendance.TakeBackAttendance(Editor(Sagatun), Id(2)));
         Assert.Equal((RegistrationState.Registered, SeatCause.Free), (back.Of(2).State, back.Of(2).Cause));
     }
 
@@ -147,12 +150,18 @@ public class HoldingAndReporting
     {
         var full = OpenWith(new(new(1, []), null, null))
             .RegisterEach([1, 2])
-            .After(it => it.CancelRegistration(Id(2), true, Noon))
+            .After(it => it.Bookings.CancelRegistration(Id(2), true, Noon))
             .Held();
-        Assert.Equal("registration.no_seat", OutcomeCode(full.RecordAttendance(Editor(Sagatun), Id(2), Ends)));
-        Assert.Equal("registration.not_found", OutcomeCode(full.RecordAttendance(Editor(Sagatun), Id(3), Ends)));
-        Assert.Equal("activity.not_organiser", OutcomeCode(full.RecordAttendance(Person(1), Id(1), Ends)));
-        Assert.Equal("yes", OutcomeCode(full.RecordAttendance(Editor(Sagatun), Id(1), Ends)));
+        Assert.Equal(
+            "registration.no_seat",
+            OutcomeCode(full.Attendance.RecordAttendance(Editor(Sagatun), Id(2), Ends))
+        );
+        Assert.Equal(
+            "registration.not_found",
+            OutcomeCode(full.Attendance.RecordAttendance(Editor(Sagatun), Id(3), Ends))
+        );
+        Assert.Equal("activity.not_organiser", OutcomeCode(full.Attendance.RecordAttendance(Person(1), Id(1), Ends)));
+        Assert.Equal("yes", OutcomeCode(full.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Ends)));
     }
 
     [Fact]
@@ -177,9 +186,9 @@ public class HoldingAndReporting
     {
         var halted = OpenWith(new(new(2, []), null, null))
             .RegisterEach([1, 2, 3, 4])
-            .After(it => it.CancelRegistration(Id(1), true, Noon))
+            .After(it => it.Bookings.CancelRegistration(Id(1), true, Noon))
             .Halted(shape);
-        var due = halted.RegistrantsErasureDueAt!.Value;
+        var due = halted.Retention.RegistrantsErasureDueAt!.Value;
         var decision = halted.ApplyDueChanges(due);
         Assert.Equal(
             [
@@ -226,9 +235,9 @@ public class HoldingAndReporting
         var (due, starts) = (Ends.AddDays(SeatRules.Usual.RetentionDays), Starts.AddYears(1));
         var forgotten = come.Halted().After(it => it.ApplyDueChanges(due));
         var moved = forgotten.Reshaped(To(ActivityShape.Physical).At(starts), due);
-        Assert.Null(moved.RegistrantsErasureDueAt);
+        Assert.Null(moved.Retention.RegistrantsErasureDueAt);
         Assert.Equal(0, moved.Seats.Physical!.Taken);
-        var again = moved.After(it => it.Register(Person(2), Id(2), SeatRequest(), [], due));
-        Assert.Equal(Ends.AddYears(1).AddDays(SeatRules.Usual.RetentionDays), again.RegistrantsErasureDueAt);
+        var again = moved.After(it => it.SignUps.Register(Person(2), Id(2), SeatRequest(), [], due));
+        Assert.Equal(Ends.AddYears(1).AddDays(SeatRules.Usual.RetentionDays), again.Retention.RegistrantsErasureDueAt);
     }
 }

@@ -49,6 +49,6 @@ public class KeepingHeldSeats
     public void the_reserved_count_includes_only_reserved_seats_not_yet_taken()
     {
         Assert.Equal(0, held.Seats.Physical!.Reserved);
-        Assert.Equal(1, held.After(it => it.CancelRegistration(Id(4), true, Noon)).Seats.Physical!.Reserved);
+        Assert.Equal(1, held.After(it => it.Bookings.CancelRegistration(Id(4), true, Noon)).Seats.Physical!.Reserved);
     }
 }

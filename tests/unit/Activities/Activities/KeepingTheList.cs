@@ -12,7 +12,16 @@ public class KeepingTheList
     private static readonly DateTimeOffset nextDay = Ends.AddDays(1);
 
     private static Decision<ActivityEvent> Add(Activity activity, int number, DateTimeOffset now) =>
-        activity.Register(Editor(Sagatun), Id(number), SeatRequest() with { Person = Person(number).Person }, [], now);
+        activity.SignUps.Register(
+            Editor(Sagatun),
+            Id(number),
+            SeatRequest() with
+            {
+                Person = Person(number).Person,
+            },
+            [],
+            now
+        );
 
     private static Activity WithCallers(params int[] numbers) =>
         numbers.Aggregate(callFirst, (activity, number) => activity.After(Add(activity, number, Noon)));
@@ -23,7 +32,10 @@ public class KeepingTheList
         var form = Editor(Sagatun) with { Scopes = ["registrations.write"] };
         var request = SeatRequest() with { Person = Person(1).Person };
 
-        Assert.Equal(expected, OutcomeCode(Opened.Register(form, Id(1), request, [], Starts.AddMinutes(minutes))));
+        Assert.Equal(
+            expected,
+            OutcomeCode(Opened.SignUps.Register(form, Id(1), request, [], Starts.AddMinutes(minutes)))
+        );
     }
 
     [Fact]
@@ -31,7 +43,7 @@ public class KeepingTheList
     {
         var offerExpired = OpenWith(new(new(1, []), null, null))
             .RegisterEach([1, 2, 3])
-            .After(it => it.CancelRegistration(Id(1), isOwn: true, Starts.AddHours(-1)))
+            .After(it => it.Bookings.CancelRegistration(Id(1), isOwn: true, Starts.AddHours(-1)))
             .After(it => it.ApplyDueChanges(Starts));
 
         var added = offerExpired.After(Add(offerExpired, 4, Starts.AddMinutes(10)));
@@ -68,7 +80,7 @@ public class KeepingTheList
     [Fact]
     public void a_freed_seat_is_offered_and_the_offer_expires_while_sign_up_is_closed()
     {
-        var offered = WithCallers(1, 2, 3, 4).After(it => it.CancelRegistration(Id(1), false, Noon));
+        var offered = WithCallers(1, 2, 3, 4).After(it => it.Bookings.CancelRegistration(Id(1), false, Noon));
         Assert.Equal(RegistrationState.Offered, offered.Of(3).State);
 
         var expired = offered.After(it => it.ApplyDueChanges(it.NextAutomaticChangeAt!.Value));
@@ -79,7 +91,7 @@ public class KeepingTheList
 
     [Fact]
     public void a_group_can_grow_while_sign_up_is_closed() =>
-        Assert.Equal(2, WithCallers(1).After(it => it.ResizeParty(Id(1), 2, Noon)).Of(1).Party);
+        Assert.Equal(2, WithCallers(1).After(it => it.Bookings.ResizeParty(Id(1), 2, Noon)).Of(1).Party);
 
     [Fact]
     public void only_a_late_entry_can_be_undone_afterwards_and_erasing_it_keeps_the_count()
@@ -87,11 +99,14 @@ public class KeepingTheList
         var held = WithCallers(1)
             .Held()
             .After(it => Add(it, 2, nextDay))
-            .After(it => it.RecordAttendance(Editor(Sagatun), Id(2), nextDay));
+            .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(2), nextDay));
 
-        Assert.Equal(ActivityRefusals.CountsStay, held.CancelOrUndoRegistration(Id(1), false, nextDay).Refusal);
-        Assert.Equal(ActivityRefusals.CountsStay, held.CancelRegistration(Id(2), false, nextDay).Refusal);
-        var undone = held.After(it => it.CancelOrUndoRegistration(Id(2), false, nextDay));
+        Assert.Equal(
+            ActivityRefusals.CountsStay,
+            held.Bookings.CancelOrUndoRegistration(Id(1), false, nextDay).Refusal
+        );
+        Assert.Equal(ActivityRefusals.CountsStay, held.Bookings.CancelRegistration(Id(2), false, nextDay).Refusal);
+        var undone = held.After(it => it.Bookings.CancelOrUndoRegistration(Id(2), false, nextDay));
         Assert.Equal((1, 0), (undone.Seats.Physical!.Taken, undone.Seats.Physical.Attended));
     }
 }

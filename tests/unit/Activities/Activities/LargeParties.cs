@@ -9,7 +9,7 @@ public class LargeParties
     [Fact]
     public void a_large_party_stays_first_on_the_waiting_list_while_smaller_parties_pass()
     {
-        var passed = Begin(3).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var passed = Begin(3).After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(RegistrationState.Registered, passed.Of(6).State);
         Assert.Equal(1, passed.Seats.WaitlistPosition(passed.Of(5)));
     }
@@ -20,14 +20,14 @@ public class LargeParties
         var activity = Begin(most);
         foreach (var leaves in Enumerable.Range(1, most))
         {
-            activity = activity.After(current => current.CancelRegistration(Id(leaves), true, Noon));
+            activity = activity.After(current => current.Bookings.CancelRegistration(Id(leaves), true, Noon));
         }
 
         Assert.Equal(
             most,
             activity.Seats.All.Values.Count(registration => registration.Order > 5 && registration.BlocksSeatsForOthers)
         );
-        var kept = activity.After(current => current.CancelRegistration(Id(most + 1), true, Noon));
+        var kept = activity.After(current => current.Bookings.CancelRegistration(Id(most + 1), true, Noon));
         Assert.Equal(
             most,
             kept.Seats.All.Values.Count(registration => registration.Order > 5 && registration.BlocksSeatsForOthers)
@@ -39,9 +39,9 @@ public class LargeParties
     public void a_large_party_is_seated_once_enough_seats_have_been_kept()
     {
         var kept = Begin(0)
-            .After(it => it.CancelRegistration(Id(1), true, Noon))
-            .After(it => it.CancelRegistration(Id(2), true, Noon));
-        var seated = kept.CancelRegistration(Id(3), true, Noon).SeatChanges();
+            .After(it => it.Bookings.CancelRegistration(Id(1), true, Noon))
+            .After(it => it.Bookings.CancelRegistration(Id(2), true, Noon));
+        var seated = kept.Bookings.CancelRegistration(Id(3), true, Noon).SeatChanges();
         Assert.Equal(
             [(Id(3), RegistrationState.Cancelled), (Id(5), RegistrationState.Registered)],
             seated.Select(it => (it.Registration, it.State))
@@ -51,17 +51,17 @@ public class LargeParties
     [Fact]
     public void a_new_registration_cannot_take_seats_kept_for_a_large_party()
     {
-        var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var kept = Begin(0).After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(RegistrationState.Waitlisted, kept.RegisterEach(20).Of(20).State);
     }
 
     [Fact]
     public void kept_seats_go_to_the_next_in_line_when_a_large_party_cancels()
     {
-        var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var kept = Begin(0).After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(
             RegistrationIds(5, 6),
-            kept.CancelRegistration(Id(5), true, Noon).SeatChanges().Select(it => it.Registration)
+            kept.Bookings.CancelRegistration(Id(5), true, Noon).SeatChanges().Select(it => it.Registration)
         );
     }
 
@@ -71,9 +71,9 @@ public class LargeParties
         var smaller = Begin(0).Reshaped(To(ActivityShape.Physical, 2));
         Assert.Equal(RegistrationIds(3, 4, 5), smaller.WaitingList().Take(3));
         var left = smaller
-            .After(it => it.CancelRegistration(Id(1), true, Noon))
-            .After(it => it.CancelRegistration(Id(2), true, Noon))
-            .After(it => it.CancelRegistration(Id(3), true, Noon));
+            .After(it => it.Bookings.CancelRegistration(Id(1), true, Noon))
+            .After(it => it.Bookings.CancelRegistration(Id(2), true, Noon))
+            .After(it => it.Bookings.CancelRegistration(Id(3), true, Noon));
         Assert.Equal(RegistrationState.Registered, left.Of(6).State);
         Assert.Equal(RegistrationState.Waitlisted, left.Of(5).State);
     }
@@ -84,10 +84,10 @@ public class LargeParties
         var activity = Begin(1)
             .RegisterEach(20, party: 3)
             .RegisterEach([21, 22])
-            .After(current => current.CancelRegistration(Id(1), true, Noon))
-            .After(current => current.CancelRegistration(Id(5), true, Noon));
+            .After(current => current.Bookings.CancelRegistration(Id(1), true, Noon))
+            .After(current => current.Bookings.CancelRegistration(Id(5), true, Noon));
         Assert.Equal(RegistrationState.Waitlisted, activity.Of(20).State);
-        activity = activity.After(current => current.CancelRegistration(Id(2), true, Noon));
+        activity = activity.After(current => current.Bookings.CancelRegistration(Id(2), true, Noon));
         Assert.Equal(RegistrationState.Registered, activity.Of(7).State);
     }
 
@@ -95,7 +95,7 @@ public class LargeParties
     [Fact]
     public void raising_the_pass_limit_immediately_seats_the_next_smaller_party()
     {
-        var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var kept = Begin(0).After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
         var eased = kept.Change(new(null, null, null, null, null, kept.SeatRules with { MostPasses = 1 }));
         Assert.Equal(
             [(Id(6), RegistrationState.Registered, SeatCause.MoreSeats)],

@@ -10,7 +10,7 @@ public class LosingAClosedOrganiser
     [Fact]
     public void a_co_organiser_leaves_with_the_door_link_and_the_seats_stay()
     {
-        var before = Opened.RegisterEach(1).After(it => it.MakeDoorLink(Editor(Kbt), "door", Noon));
+        var before = Opened.RegisterEach(1).After(it => it.Door.MakeDoorLink(Editor(Kbt), "door", Noon));
 
         var after = before.After(Leave(before, Kbt));
 
@@ -71,7 +71,10 @@ public class LosingAClosedOrganiser
 
         var after = before.After(Leave(before, Sagatun));
 
-        Assert.Equal("registration.not_open", OutcomeCode(after.Register(Person(2), Id(2), SeatRequest(), [], Noon)));
+        Assert.Equal(
+            "registration.not_open",
+            OutcomeCode(after.SignUps.Register(Person(2), Id(2), SeatRequest(), [], Noon))
+        );
         Assert.Same(before.Seats, after.Seats);
         Assert.Equal("so", OutcomeCode(Leave(after, Sagatun)));
     }

@@ -28,6 +28,6 @@ public class NamingWhoSeesASignUp
     {
         var activity = open with { CoOrganiserConsents = [new(partner, partnersConsent)] };
         var registration = SeatRequest() with { NamedOrganisers = named };
-        return activity.Register(Person(1), Id(1), registration, [], Noon).Refusal;
+        return activity.SignUps.Register(Person(1), Id(1), registration, [], Noon).Refusal;
     }
 }

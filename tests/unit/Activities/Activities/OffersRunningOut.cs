@@ -7,7 +7,7 @@ public class OffersRunningOut
 {
     private static readonly Activity offered = OpenWith(new(new(1, []), null, null))
         .RegisterEach([1, 2, 3])
-        .After(it => it.CancelRegistration(Id(1), true, Noon));
+        .After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
     private static readonly DateTimeOffset end = Noon.AddHours(48);
 
     [Fact]
@@ -20,19 +20,19 @@ public class OffersRunningOut
     [Fact]
     public void an_offer_can_be_accepted_until_its_deadline_and_accepting_is_idempotent()
     {
-        var accepted = offered.After(it => it.AcceptSeatOffer(Id(2), end.AddTicks(-1)));
+        var accepted = offered.After(it => it.Bookings.AcceptSeatOffer(Id(2), end.AddTicks(-1)));
         Assert.Equal((RegistrationState.Registered, null), (accepted.Of(2).State, accepted.Of(2).OfferUntil));
-        Assert.Equal("so", OutcomeCode(accepted.AcceptSeatOffer(Id(2), end)));
+        Assert.Equal("so", OutcomeCode(accepted.Bookings.AcceptSeatOffer(Id(2), end)));
         Assert.Equal("so", OutcomeCode(accepted.ApplyDueChanges(end)));
     }
 
     [Fact]
     public void accepting_after_the_deadline_is_refused_even_before_the_expiry_is_processed()
     {
-        Assert.Equal("registration.offer_expired", OutcomeCode(offered.AcceptSeatOffer(Id(2), end)));
+        Assert.Equal("registration.offer_expired", OutcomeCode(offered.Bookings.AcceptSeatOffer(Id(2), end)));
         Assert.Equal(
             "registration.offer_expired",
-            OutcomeCode(offered.After(it => it.ApplyDueChanges(end)).AcceptSeatOffer(Id(2), end))
+            OutcomeCode(offered.After(it => it.ApplyDueChanges(end)).Bookings.AcceptSeatOffer(Id(2), end))
         );
     }
 
@@ -67,18 +67,21 @@ public class OffersRunningOut
     [Fact]
     public void only_an_unsent_offer_is_renewed_and_not_after_the_start()
     {
-        Assert.Equal(end.AddHours(48), offered.After(it => it.RestartUnsentOffers([Id(2)], end)).Of(2).OfferUntil);
-        Assert.Equal("so", OutcomeCode(offered.RestartUnsentOffers([Id(3)], end)));
-        Assert.Equal("so", OutcomeCode(offered.RestartUnsentOffers([Id(2)], Starts)));
+        Assert.Equal(
+            end.AddHours(48),
+            offered.After(it => it.AnswerDeadlines.RestartUnsentOffers([Id(2)], end)).Of(2).OfferUntil
+        );
+        Assert.Equal("so", OutcomeCode(offered.AnswerDeadlines.RestartUnsentOffers([Id(3)], end)));
+        Assert.Equal("so", OutcomeCode(offered.AnswerDeadlines.RestartUnsentOffers([Id(2)], Starts)));
     }
 
     [Fact]
     public void a_restarted_offer_gets_the_full_time_to_answer_but_ends_by_the_start()
     {
-        Assert.Equal(end.AddHours(47), offered.RestartedOfferDeadline(Id(2), end.AddHours(-1)));
-        Assert.Equal(Starts, offered.RestartedOfferDeadline(Id(2), Starts.AddHours(-1)));
-        Assert.Null(offered.RestartedOfferDeadline(Id(2), Starts));
-        Assert.Null(offered.RestartedOfferDeadline(Id(3), Noon));
+        Assert.Equal(end.AddHours(47), offered.AnswerDeadlines.RestartedOfferDeadline(Id(2), end.AddHours(-1)));
+        Assert.Equal(Starts, offered.AnswerDeadlines.RestartedOfferDeadline(Id(2), Starts.AddHours(-1)));
+        Assert.Null(offered.AnswerDeadlines.RestartedOfferDeadline(Id(2), Starts));
+        Assert.Null(offered.AnswerDeadlines.RestartedOfferDeadline(Id(3), Noon));
     }
 
     [Fact]
@@ -86,11 +89,11 @@ public class OffersRunningOut
     {
         MailedOffer mailed = new(Id(2), end.AddHours(5));
 
-        var extended = offered.After(it => it.ExtendSeatOffer(mailed, Noon));
+        var extended = offered.After(it => it.AnswerDeadlines.ExtendSeatOffer(mailed, Noon));
 
         Assert.Equal(mailed.Until, extended.NextAutomaticChangeAt);
-        Assert.Equal("so", OutcomeCode(extended.ExtendSeatOffer(mailed, Noon)));
-        Assert.Equal("so", OutcomeCode(extended.ExtendSeatOffer(mailed with { Until = end }, Noon)));
+        Assert.Equal("so", OutcomeCode(extended.AnswerDeadlines.ExtendSeatOffer(mailed, Noon)));
+        Assert.Equal("so", OutcomeCode(extended.AnswerDeadlines.ExtendSeatOffer(mailed with { Until = end }, Noon)));
     }
 
     [Fact]
@@ -98,14 +101,14 @@ public class OffersRunningOut
     {
         Activity[] changed =
         [
-            offered.After(it => it.AcceptSeatOffer(Id(2), Noon)),
-            offered.After(it => it.CancelRegistration(Id(2), true, Noon)),
+            offered.After(it => it.Bookings.AcceptSeatOffer(Id(2), Noon)),
+            offered.After(it => it.Bookings.CancelRegistration(Id(2), true, Noon)),
             offered.Halted(ActivityShape.Cancelled),
             offered.Reshaped(To(ActivityShape.Physical).At(Noon.AddHours(10))),
         ];
 
         Assert.All(changed, it =>
-            Assert.Equal("so", OutcomeCode(it.ExtendSeatOffer(new(Id(2), end.AddHours(5)), Noon)))
+            Assert.Equal("so", OutcomeCode(it.AnswerDeadlines.ExtendSeatOffer(new(Id(2), end.AddHours(5)), Noon)))
         );
     }
 
@@ -114,14 +117,14 @@ public class OffersRunningOut
     {
         var over = offered.After(it => it.ApplyDueChanges(end));
         Assert.Equal("so", OutcomeCode(over.ApplyDueChanges(end)));
-        Assert.Equal("so", OutcomeCode(over.CancelRegistration(Id(2), true, end)));
+        Assert.Equal("so", OutcomeCode(over.Bookings.CancelRegistration(Id(2), true, end)));
     }
 
     [Fact]
     public void a_waiting_or_cancelled_registration_has_no_offer_to_accept()
     {
-        Assert.Equal("registration.nothing_offered", OutcomeCode(offered.AcceptSeatOffer(Id(3), Noon)));
-        Assert.Equal("registration.nothing_offered", OutcomeCode(offered.AcceptSeatOffer(Id(1), Noon)));
+        Assert.Equal("registration.nothing_offered", OutcomeCode(offered.Bookings.AcceptSeatOffer(Id(3), Noon)));
+        Assert.Equal("registration.nothing_offered", OutcomeCode(offered.Bookings.AcceptSeatOffer(Id(1), Noon)));
     }
 
     [Fact]
@@ -130,7 +133,7 @@ public class OffersRunningOut
         var late = Starts.AddHours(-1);
         var withOffer = OpenWith(new(new(1, []), null, null))
             .RegisterEach([1, 2, 3])
-            .After(activity => activity.CancelRegistration(Id(1), true, late));
+            .After(activity => activity.Bookings.CancelRegistration(Id(1), true, late));
         Assert.Equal(Starts, withOffer.Of(2).OfferUntil);
         var over = withOffer.After(activity => activity.ApplyDueChanges(Starts));
         Assert.Equal((RegistrationState.Cancelled, RegistrationState.Waitlisted), (over.Of(2).State, over.Of(3).State));
@@ -149,7 +152,7 @@ public class OffersRunningOut
     {
         var halted = offered.Halted(shape);
         Assert.Equal(RegistrationIds(2, 3), halted.WaitingList());
-        Assert.Equal("registration.nothing_offered", OutcomeCode(halted.AcceptSeatOffer(Id(2), Noon)));
+        Assert.Equal("registration.nothing_offered", OutcomeCode(halted.Bookings.AcceptSeatOffer(Id(2), Noon)));
         Assert.Equal("so", OutcomeCode(halted.ApplyDueChanges(end)));
     }
 
@@ -158,8 +161,8 @@ public class OffersRunningOut
     {
         var activity = OpenWith(new(new(2, []), null, null))
             .RegisterEach([1, 2, 3, 4, 5, 6])
-            .After(it => it.CancelRegistration(Id(2), true, Noon))
-            .After(it => it.CancelRegistration(Id(1), true, Noon.AddHours(1)));
+            .After(it => it.Bookings.CancelRegistration(Id(2), true, Noon))
+            .After(it => it.Bookings.CancelRegistration(Id(1), true, Noon.AddHours(1)));
         Assert.Equal(
             RegistrationIds(3, 4, 5, 6),
             activity.ApplyDueChanges(end.AddHours(1)).SeatChanges().Select(change => change.Registration)

@@ -151,7 +151,7 @@ public class RandomSeats
                 _unreached.Add(id);
             }
 
-            var decision = _it.Register(Person(_number, share), id, SeatRequest(mode, party, share), [], _now);
+            var decision = _it.SignUps.Register(Person(_number, share), id, SeatRequest(mode, party, share), [], _now);
             if (decision.Refusal is null)
             {
                 _model.Register(id, mode, party, share);
@@ -164,7 +164,9 @@ public class RandomSeats
         }
 
         private string Cancel() =>
-            Somebody() is not { } guest ? "nobody" : Take("cancel", _it.CancelRegistration(guest.Id, true, _now), () =>
+            Somebody() is not { } guest
+                ? "nobody"
+                : Take("cancel", _it.Bookings.CancelRegistration(guest.Id, true, _now), () =>
                 {
                     _model.Go(guest);
                     _model.FillFreeSeats(Gives);
@@ -174,7 +176,7 @@ public class RandomSeats
         private string Late() =>
             Somebody() is not { } guest
                 ? "nobody"
-                : Take("late", _it.CancelRegistration(guest.Id, true, _it.Times.Starts!.Value), () =>
+                : Take("late", _it.Bookings.CancelRegistration(guest.Id, true, _it.Times.Starts!.Value), () =>
                     throw new InvalidOperationException("taken back after it began")
                 );
 
@@ -189,7 +191,7 @@ public class RandomSeats
             }
 
             _it = _it.Halted();
-            _now = _it.RegistrantsErasureDueAt!.Value;
+            _now = _it.Retention.RegistrantsErasureDueAt!.Value;
             _it = _it.After(it => it.ApplyDueChanges(_now));
             _it = _it.Reshaped(
                 To(
@@ -212,14 +214,14 @@ public class RandomSeats
         private string Accept() =>
             Somebody(RegistrationState.Offered) is not { } guest
                 ? "nobody"
-                : Take("accept", _it.AcceptSeatOffer(guest.Id, _now, _unreached.Contains(guest.Id)), () =>
+                : Take("accept", _it.Bookings.AcceptSeatOffer(guest.Id, _now, _unreached.Contains(guest.Id)), () =>
                     guest.State = RegistrationState.Registered
                 );
 
         private string Choose() =>
             Somebody() is not { } guest || Mode() is var mode && guest.Mode == mode
                 ? "nobody"
-                : Take("choose", _it.ChooseAttendanceMode(guest.Id, mode, _now), () =>
+                : Take("choose", _it.Bookings.ChooseAttendanceMode(guest.Id, mode, _now), () =>
                 {
                     _model.GoOver(guest, mode);
                     _model.FillFreeSeats(Gives);
@@ -227,7 +229,7 @@ public class RandomSeats
 
         private string Clock()
         {
-            var holds = _it.HoldUnreachedOffers(_unreached, _now);
+            var holds = _it.AnswerDeadlines.HoldUnreachedOffers(_unreached, _now);
             foreach (var ended in _it.Seats.OffersAndChoicesExpiredBy(_now).ToArray())
             {
                 var waitsForCall = _unreached.Contains(ended.Id);

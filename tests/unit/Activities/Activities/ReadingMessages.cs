@@ -48,8 +48,8 @@ public class ReadingMessages
     public void a_registration_keeps_its_messages_when_it_switches_modes_or_adds_a_guest()
     {
         var activity = Send(Send(twoSeats).RegisterEach(1))
-            .After(it => it.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
-            .After(it => it.ResizeParty(Id(1), 2, Noon));
+            .After(it => it.Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+            .After(it => it.Bookings.ResizeParty(Id(1), 2, Noon));
 
         Assert.Equal([2], NumbersShownTo(activity, 1));
     }
@@ -84,7 +84,7 @@ public class ReadingMessages
     }
 
     private static Activity Cancel(Activity activity, int number) =>
-        activity.After(it => it.CancelRegistration(Id(number), isOwn: true, Noon));
+        activity.After(it => it.Bookings.CancelRegistration(Id(number), isOwn: true, Noon));
 
     private static IEnumerable<int> NumbersShownTo(Activity activity, params int[] registrations) =>
         activity.Messages.ShownTo([.. registrations.Select(it => activity.Of(it))]).Select(it => it.Number);

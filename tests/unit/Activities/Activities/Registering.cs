@@ -29,18 +29,21 @@ public class Registering
     {
         Assert.Equal(
             "registration.person_required",
-            OutcomeCode(two.Register(Editor(Sagatun), Id(1), SeatRequest(), [], Noon))
+            OutcomeCode(two.SignUps.Register(Editor(Sagatun), Id(1), SeatRequest(), [], Noon))
         );
-        Assert.Equal("yes", OutcomeCode(two.Register(Person(1), Id(1), SeatRequest(), [], Noon)));
+        Assert.Equal("yes", OutcomeCode(two.SignUps.Register(Person(1), Id(1), SeatRequest(), [], Noon)));
     }
 
     [Fact]
     public void only_organisers_can_register_another_person()
     {
         var other = SeatRequest() with { Person = Person(7).Person };
-        Assert.Equal("registration.for_others", OutcomeCode(two.Register(Person(1), Id(1), other, [], Noon)));
-        Assert.Equal("registration.for_others", OutcomeCode(two.Register(Editor(Varres), Id(1), other, [], Noon)));
-        Assert.Equal("yes", OutcomeCode(two.Register(Editor(Kbt), Id(1), other, [], Noon)));
+        Assert.Equal("registration.for_others", OutcomeCode(two.SignUps.Register(Person(1), Id(1), other, [], Noon)));
+        Assert.Equal(
+            "registration.for_others",
+            OutcomeCode(two.SignUps.Register(Editor(Varres), Id(1), other, [], Noon))
+        );
+        Assert.Equal("yes", OutcomeCode(two.SignUps.Register(Editor(Kbt), Id(1), other, [], Noon)));
     }
 
     [Theory]
@@ -52,19 +55,22 @@ public class Registering
         var shared = two with { Facts = two.Facts! with { Profile = profile } };
         RegistrantDetails details = new("Kari Nordmann", "kari@example.org", Phone: null, Note: null, ExternalId: null);
         var other = SeatRequest() with { Person = Person(7).Person, Details = hasDetails ? details : null };
-        Assert.Equal(outcome, OutcomeCode(shared.Register(Editor(Bikuben), Id(1), other, [], Noon)));
+        Assert.Equal(outcome, OutcomeCode(shared.SignUps.Register(Editor(Bikuben), Id(1), other, [], Noon)));
     }
 
     [Fact]
     public void a_person_can_register_again_only_after_cancelling()
     {
         var come = two.RegisterEach(1);
-        Assert.Equal("registration.exists", OutcomeCode(come.Register(Person(1), Id(2), SeatRequest(), [Id(1)], Noon)));
+        Assert.Equal(
+            "registration.exists",
+            OutcomeCode(come.SignUps.Register(Person(1), Id(2), SeatRequest(), [Id(1)], Noon))
+        );
         Assert.Equal(
             "yes",
             OutcomeCode(
-                come.After(it => it.CancelRegistration(Id(1), true, Noon))
-                    .Register(Person(1), Id(2), SeatRequest(), [Id(1)], Noon)
+                come.After(it => it.Bookings.CancelRegistration(Id(1), true, Noon))
+                    .SignUps.Register(Person(1), Id(2), SeatRequest(), [Id(1)], Noon)
             )
         );
     }
@@ -87,21 +93,27 @@ public class Registering
             "postponed" => Opened.Halted(),
             _ => Opened.Halted(ActivityShape.Cancelled),
         };
-        Assert.Equal(outcome, OutcomeCode(activity.Register(Person(1, Kbt), Id(1), SeatRequest(), [], Noon)));
+        Assert.Equal(outcome, OutcomeCode(activity.SignUps.Register(Person(1, Kbt), Id(1), SeatRequest(), [], Noon)));
     }
 
     [Fact]
     public void registration_closes_when_the_activity_starts()
     {
-        Assert.Equal("yes", OutcomeCode(two.Register(Person(1), Id(1), SeatRequest(), [], Starts.AddTicks(-1))));
-        Assert.Equal("registration.not_open", OutcomeCode(two.Register(Person(1), Id(1), SeatRequest(), [], Starts)));
+        Assert.Equal(
+            "yes",
+            OutcomeCode(two.SignUps.Register(Person(1), Id(1), SeatRequest(), [], Starts.AddTicks(-1)))
+        );
+        Assert.Equal(
+            "registration.not_open",
+            OutcomeCode(two.SignUps.Register(Person(1), Id(1), SeatRequest(), [], Starts))
+        );
     }
 
     [Fact]
     public void a_digital_registration_for_a_physical_activity_is_refused() =>
         Assert.Equal(
             "registration.no_such_mode",
-            OutcomeCode(two.Register(Person(1), Id(1), SeatRequest(AttendanceMode.Digital), [], Noon))
+            OutcomeCode(two.SignUps.Register(Person(1), Id(1), SeatRequest(AttendanceMode.Digital), [], Noon))
         );
 
     [Theory]
@@ -123,7 +135,10 @@ public class Registering
                 LargestParty = largest,
             }
         );
-        Assert.Equal(outcome, OutcomeCode(activity.Register(Person(1), Id(1), SeatRequest(party: party), [], Noon)));
+        Assert.Equal(
+            outcome,
+            OutcomeCode(activity.SignUps.Register(Person(1), Id(1), SeatRequest(party: party), [], Noon))
+        );
     }
 
     [Fact]
@@ -150,7 +165,7 @@ public class Registering
     public void the_registration_event_does_not_identify_the_person() =>
         Assert.Equal(
             [new Registered(Id(1), AttendanceMode.Physical, 1, null, false)],
-            two.Register(Person(1), Id(1), SeatRequest(), [], Noon).Events.AsEnumerable()
+            two.SignUps.Register(Person(1), Id(1), SeatRequest(), [], Noon).Events.AsEnumerable()
         );
 
     [Fact]
@@ -161,12 +176,21 @@ public class Registering
 
         Assert.Equal(
             "registration.not_open",
-            OutcomeCode(elsewhere.Register(Person(1), Id(1), SeatRequest(), [], Noon))
+            OutcomeCode(elsewhere.SignUps.Register(Person(1), Id(1), SeatRequest(), [], Noon))
         );
         Assert.Equal(
             "yes",
             OutcomeCode(
-                elsewhere.Register(Editor(Sagatun), Id(1), SeatRequest() with { Person = Person(1).Person }, [], Noon)
+                elsewhere.SignUps.Register(
+                    Editor(Sagatun),
+                    Id(1),
+                    SeatRequest() with
+                    {
+                        Person = Person(1).Person,
+                    },
+                    [],
+                    Noon
+                )
             )
         );
     }
@@ -174,11 +198,11 @@ public class Registering
     [Fact]
     public void cancelling_accepting_or_switching_an_unknown_registration_is_not_found()
     {
-        Assert.Equal("registration.not_found", OutcomeCode(two.CancelRegistration(Id(1), true, Noon)));
-        Assert.Equal("registration.not_found", OutcomeCode(two.AcceptSeatOffer(Id(1), Noon)));
+        Assert.Equal("registration.not_found", OutcomeCode(two.Bookings.CancelRegistration(Id(1), true, Noon)));
+        Assert.Equal("registration.not_found", OutcomeCode(two.Bookings.AcceptSeatOffer(Id(1), Noon)));
         Assert.Equal(
             "registration.not_found",
-            OutcomeCode(two.ChooseAttendanceMode(Id(1), AttendanceMode.Physical, Noon))
+            OutcomeCode(two.Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Physical, Noon))
         );
     }
 }

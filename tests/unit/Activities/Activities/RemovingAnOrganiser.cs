@@ -38,7 +38,7 @@ public class RemovingAnOrganiser
     [Fact]
     public void a_removal_ends_the_door_link_keeps_the_seats_and_notifies_only_the_removed_centre()
     {
-        var before = Opened.RegisterEach(1).After(it => it.MakeDoorLink(Editor(Kbt), "door", Noon));
+        var before = Opened.RegisterEach(1).After(it => it.Door.MakeDoorLink(Editor(Kbt), "door", Noon));
 
         var removed = before.After(it => Remove(it, Kbt));
 

@@ -26,24 +26,27 @@ public class RunningACourse
 
     private static readonly Activity course = Propose(plan)
         .RegisterEach([1, 2, 3])
-        .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Starts));
+        .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Starts));
 
     [Fact]
     public void leaving_mid_course_keeps_attended_days_and_offers_the_seat_until_the_next_course_day()
     {
-        var left = course.After(it => it.CancelRegistration(Id(1), true, monday));
+        var left = course.After(it => it.Bookings.CancelRegistration(Id(1), true, monday));
 
-        Assert.Equal([first], left.DaysAttendedBy(left.Of(1)).ToArray());
-        Assert.Null(left.CheckCanCertify(Id(1)));
+        Assert.Equal([first], left.Timeline.DaysAttendedBy(left.Of(1)).ToArray());
+        Assert.Null(left.Certification.CheckCanCertify(Id(1)));
         Assert.Equal(1, left.Seats.Physical!.Attended);
         Assert.Equal(Starts.AddDays(7), left.Of(3).OfferUntil);
-        Assert.Equal("registration.has_begun", OutcomeCode(course.CancelRegistration(Id(1), true, Starts.AddDays(21))));
+        Assert.Equal(
+            "registration.has_begun",
+            OutcomeCode(course.Bookings.CancelRegistration(Id(1), true, Starts.AddDays(21)))
+        );
     }
 
     [Fact]
     public void a_guest_beyond_the_seats_costs_nobody_a_seat_when_days_or_the_place_change()
     {
-        var overbooked = course.After(it => it.RecordAttendance(Editor(Sagatun), Id(3), Starts));
+        var overbooked = course.After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(3), Starts));
         Activity[] changed =
         [
             overbooked.Reshaped(same with { Days = [Move(7, null)] }, monday),
@@ -75,7 +78,10 @@ public class RunningACourse
     {
         var open = Propose(plan with { SignUpUntil = lastDay is { } days ? first.AddDays(days) : null });
 
-        Assert.Equal(word, OutcomeCode(open.Register(Person(9), Id(9), SeatRequest(), [], Starts.AddDays(today))));
+        Assert.Equal(
+            word,
+            OutcomeCode(open.SignUps.Register(Person(9), Id(9), SeatRequest(), [], Starts.AddDays(today)))
+        );
     }
 
     [Fact]
@@ -237,7 +243,7 @@ public class RunningACourse
             "shape.attended",
             OutcomeCode(
                 course
-                    .After(it => it.RecordAttendance(Editor(Sagatun), Id(2), Starts))
+                    .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(2), Starts))
                     .Reshape(To(ActivityShape.Physical, 1), monday)
             )
         );
@@ -506,7 +512,7 @@ public class RunningACourse
         new(first.AddDays(day), to is { } days ? new(Starts.AddDays(days), null) : null);
 
     private static IEnumerable<int> Days(Activity activity) =>
-        activity.DaysIfMultiDay.Select(it => it.DayNumber - first.DayNumber);
+        activity.Timeline.DaysIfMultiDay.Select(it => it.DayNumber - first.DayNumber);
 
     private static PlacedActivity Placed(Activity activity) =>
         VenueLookup.None.ResolvePlace(ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Reader(Sagatun)));

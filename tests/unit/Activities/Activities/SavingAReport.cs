@@ -13,10 +13,10 @@ public class SavingAReport
     {
         ReportStep nobody = new(new HeadCount(Physical: 0, Digital: null));
         var registered = Opened.RegisterEach(1);
-        var ticked = registered.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Ends));
+        var ticked = registered.After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Ends));
         var tickedLater = registered
             .After(it => it.SaveReport(Editor(Sagatun), nobody, Ends))
-            .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Ends));
+            .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Ends));
 
         Assert.Equal("activity.count_below_ticks", OutcomeCode(ticked.SaveReport(Editor(Sagatun), nobody, Ends)));
         Assert.Equal(

@@ -39,15 +39,20 @@ public class SharesOfCentres
     public void a_share_is_only_for_the_centres_own_people_or_people_registered_by_an_organiser()
     {
         var ofKbt = SeatRequest(shareOf: Kbt);
-        Assert.Equal("registration.share_of_others", OutcomeCode(shared.Register(Person(1), Id(1), ofKbt, [], Noon)));
         Assert.Equal(
             "registration.share_of_others",
-            OutcomeCode(shared.Register(Person(1, Bikuben), Id(1), ofKbt, [], Noon))
+            OutcomeCode(shared.SignUps.Register(Person(1), Id(1), ofKbt, [], Noon))
         );
-        Assert.Equal("yes", OutcomeCode(shared.Register(Person(1, Kbt), Id(1), ofKbt, [], Noon)));
+        Assert.Equal(
+            "registration.share_of_others",
+            OutcomeCode(shared.SignUps.Register(Person(1, Bikuben), Id(1), ofKbt, [], Noon))
+        );
+        Assert.Equal("yes", OutcomeCode(shared.SignUps.Register(Person(1, Kbt), Id(1), ofKbt, [], Noon)));
         Assert.Equal(
             "yes",
-            OutcomeCode(shared.Register(Editor(Sagatun), Id(1), ofKbt with { Person = Person(1).Person }, [], Noon))
+            OutcomeCode(
+                shared.SignUps.Register(Editor(Sagatun), Id(1), ofKbt with { Person = Person(1).Person }, [], Noon)
+            )
         );
     }
 
@@ -55,7 +60,7 @@ public class SharesOfCentres
     public void registering_on_the_share_of_a_centre_without_a_share_is_refused() =>
         Assert.Equal(
             "registration.no_such_share",
-            OutcomeCode(shared.Register(Person(1, Varres), Id(1), SeatRequest(shareOf: Varres), [], Noon))
+            OutcomeCode(shared.SignUps.Register(Person(1, Varres), Id(1), SeatRequest(shareOf: Varres), [], Noon))
         );
 
     [Fact]
@@ -63,15 +68,15 @@ public class SharesOfCentres
     {
         Assert.Equal(
             "registration.party_too_large",
-            OutcomeCode(shared.Register(Person(1), Id(1), SeatRequest(party: 4), [], Noon))
+            OutcomeCode(shared.SignUps.Register(Person(1), Id(1), SeatRequest(party: 4), [], Noon))
         );
         Assert.Equal(
             "yes",
-            OutcomeCode(shared.Register(Person(1, Kbt), Id(1), SeatRequest(party: 5, shareOf: Kbt), [], Noon))
+            OutcomeCode(shared.SignUps.Register(Person(1, Kbt), Id(1), SeatRequest(party: 5, shareOf: Kbt), [], Noon))
         );
         Assert.Equal(
             "registration.party_too_large",
-            OutcomeCode(shared.Register(Person(1, Kbt), Id(1), SeatRequest(party: 6, shareOf: Kbt), [], Noon))
+            OutcomeCode(shared.SignUps.Register(Person(1, Kbt), Id(1), SeatRequest(party: 6, shareOf: Kbt), [], Noon))
         );
     }
 
@@ -101,7 +106,7 @@ public class SharesOfCentres
         Assert.Equal((5, null), (released.Seats.Physical!.FreeSeatsFor(released.Of(1)), released.SeatsReservedUntil));
         Assert.Equal(
             "registration.no_such_share",
-            OutcomeCode(released.Register(Person(2, Kbt), Id(2), SeatRequest(shareOf: Kbt), [], release))
+            OutcomeCode(released.SignUps.Register(Person(2, Kbt), Id(2), SeatRequest(shareOf: Kbt), [], release))
         );
     }
 
@@ -116,11 +121,11 @@ public class SharesOfCentres
             .RegisterEach(7, shareOf: Kbt);
         Assert.Equal(
             RegistrationIds(4, 7),
-            full.CancelRegistration(Id(4), true, Noon).SeatChanges().Select(it => it.Registration)
+            full.Bookings.CancelRegistration(Id(4), true, Noon).SeatChanges().Select(it => it.Registration)
         );
         Assert.Equal(
             RegistrationIds(1, 6),
-            full.CancelRegistration(Id(1), true, Noon).SeatChanges().Select(it => it.Registration)
+            full.Bookings.CancelRegistration(Id(1), true, Noon).SeatChanges().Select(it => it.Registration)
         );
     }
 

@@ -23,7 +23,7 @@ public class SigningUpAgain
     [Theory, InlineData(1, 2), InlineData(2, 1)]
     public void cancelling_either_of_two_duplicate_sign_ups_frees_only_one_seat(int leaving, int staying)
     {
-        var left = again.RegisterEach(3).After(it => it.CancelRegistration(Id(leaving), true, Noon));
+        var left = again.RegisterEach(3).After(it => it.Bookings.CancelRegistration(Id(leaving), true, Noon));
 
         Assert.True(left.Of(staying).BlocksSeatsForOthers);
         Assert.Equal(RegistrationState.Offered, left.Of(3).State);
@@ -36,11 +36,12 @@ public class SigningUpAgain
         [
             .. RegistrationIds(1, 2, 3).Select(it => new ParticipantFollowUp(it, FollowUpKind.Duplicate)),
         ];
-        var two = again.Again(3).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var two = again.Again(3).After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
 
         Assert.Equal(RegistrationIds(2, 3), two.FilterOpenFollowUps(stored, CallLog.Empty, Noon).Select(it => it.Id));
         Assert.Empty(
-            two.After(it => it.CancelRegistration(Id(2), true, Noon)).FilterOpenFollowUps(stored, CallLog.Empty, Noon)
+            two.After(it => it.Bookings.CancelRegistration(Id(2), true, Noon))
+                .FilterOpenFollowUps(stored, CallLog.Empty, Noon)
         );
         Assert.Empty(two.FilterOpenFollowUps(stored, CallLog.Empty, Ends));
     }
@@ -52,7 +53,7 @@ public class SigningUpAgain
             .Concealed(3)
             .Concealed(4)
             .Concealed(5)
-            .After(it => it.CancelRegistration(Id(5), true, Noon));
+            .After(it => it.Bookings.CancelRegistration(Id(5), true, Noon));
         Assert.True(stored.NextAutomaticChangeAt <= Noon);
 
         var decision = stored.ApplyDueChanges(Noon);
@@ -86,7 +87,7 @@ public class SigningUpAgain
         Assert.Equal(1, PoolViews.Of(known)[0].Taken);
         Assert.Equal(
             RegistrationState.Cancelled,
-            known.After(it => it.CancelRegistration(Id(1), true, Noon)).Of(2).State
+            known.After(it => it.Bookings.CancelRegistration(Id(1), true, Noon)).Of(2).State
         );
     }
 
@@ -103,7 +104,7 @@ internal static class Repeating
     /// <summary>Number 1 signs up again, as another number.</summary>
     public static Activity Again(this Activity current, int number, bool isKnown = false) =>
         current.After(activity =>
-            activity.Register(Person(number), Id(number), SeatRequest(), [], Noon, new(Id(1), isKnown))
+            activity.SignUps.Register(Person(number), Id(number), SeatRequest(), [], Noon, new(Id(1), isKnown))
         );
 
     /// <summary>The same as releases before 0.6.0 recorded it.</summary>

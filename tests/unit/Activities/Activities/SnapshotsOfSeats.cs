@@ -63,7 +63,7 @@ public class SnapshotsOfSeats
             .RegisterEach(2, party: 3)
             .RegisterEach([3, 4, 5])
             .RegisterEach([11, 12, 13], AttendanceMode.Digital)
-            .After(current => current.CancelRegistration(Id(1), true, Noon));
+            .After(current => current.Bookings.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(JournalJson.Write(activity), JournalJson.Write(Again(activity)));
         Assert.NotEmpty(activity.Seats.Physical!.AllPasses);
         Assert.Equal(
@@ -119,11 +119,11 @@ public class SnapshotsOfSeats
         return random.Next(24) switch
         {
             < 10 => ("register", activity =>
-                activity.Register(Person(step, share), Id(step + 1), SeatRequest(mode, party, share), [], now)
+                activity.SignUps.Register(Person(step, share), Id(step + 1), SeatRequest(mode, party, share), [], now)
             ),
-            < 13 => ("cancel", activity => activity.CancelRegistration(id, seats > 5, now)),
-            < 15 => ("accept", activity => activity.AcceptSeatOffer(offered, now)),
-            < 18 => ("choose", activity => activity.ChooseAttendanceMode(id, mode, now)),
+            < 13 => ("cancel", activity => activity.Bookings.CancelRegistration(id, seats > 5, now)),
+            < 15 => ("accept", activity => activity.Bookings.AcceptSeatOffer(offered, now)),
+            < 18 => ("choose", activity => activity.Bookings.ChooseAttendanceMode(id, mode, now)),
             < 20 => ("clock", activity => activity.ApplyDueChanges(now)),
             20 => ("rules", activity =>
                 activity.Change(new(null, null, null, null, null, activity.SeatRules with { MostPasses = large }))

@@ -12,7 +12,7 @@ public class SwitchingModes
     [Fact]
     public void switching_takes_a_free_seat_and_offers_the_old_seat_to_the_waiting_list()
     {
-        var seated = full.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon).SeatChanges();
+        var seated = full.Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon).SeatChanges();
         Assert.Equal(
             [
                 (Id(1), RegistrationState.Registered, AttendanceMode.Digital, SeatCause.Switched),
@@ -27,8 +27,8 @@ public class SwitchingModes
         Assert.Equal(
             "so",
             OutcomeCode(
-                full.After(it => it.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
-                    .ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)
+                full.After(it => it.Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+                    .Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)
             )
         );
 
@@ -38,30 +38,32 @@ public class SwitchingModes
         var both = full.RegisterEach([11, 12], AttendanceMode.Digital);
         Assert.Equal(
             "registration.mode_full",
-            OutcomeCode(both.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+            OutcomeCode(both.Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
         );
-        Assert.Equal("yes", OutcomeCode(both.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon)));
+        Assert.Equal("yes", OutcomeCode(both.Bookings.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon)));
     }
 
     [Fact]
     public void a_waiting_person_who_switches_goes_to_the_end_of_the_other_waiting_list()
     {
         var switched = full.RegisterEach([11, 12, 13], AttendanceMode.Digital)
-            .After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon));
+            .After(it => it.Bookings.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon));
         Assert.Equal(RegistrationIds(13, 3), switched.WaitingList(AttendanceMode.Digital));
         Assert.Empty(switched.WaitingList());
-        var back = switched.RegisterEach(4).After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon));
+        var back = switched
+            .RegisterEach(4)
+            .After(it => it.Bookings.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon));
         Assert.Equal(RegistrationIds(4, 3), back.WaitingList());
     }
 
     [Fact]
     public void switching_with_an_open_offer_passes_the_offer_to_the_next_person()
     {
-        var offered = full.RegisterEach(4).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var offered = full.RegisterEach(4).After(it => it.Bookings.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(
             [(Id(3), RegistrationState.Registered), (Id(4), RegistrationState.Offered)],
             offered
-                .ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon)
+                .Bookings.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon)
                 .SeatChanges()
                 .Select(it => (it.Registration, it.State))
         );
@@ -72,12 +74,12 @@ public class SwitchingModes
     {
         Assert.Equal(
             "registration.no_such_mode",
-            OutcomeCode(Opened.RegisterEach(1).ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+            OutcomeCode(Opened.RegisterEach(1).Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
         );
         var large = OpenWith(new(new(5, []), new(2, []), null), ActivityFormat.Hybrid).RegisterEach(1, party: 3);
         Assert.Equal(
             "registration.party_too_large",
-            OutcomeCode(large.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+            OutcomeCode(large.Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
         );
     }
 
@@ -87,32 +89,32 @@ public class SwitchingModes
         Assert.Equal(
             "registration.is_over",
             OutcomeCode(
-                full.After(it => it.CancelRegistration(Id(1), true, Noon))
-                    .ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)
+                full.After(it => it.Bookings.CancelRegistration(Id(1), true, Noon))
+                    .Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)
             )
         );
         Assert.Equal(
             "registration.not_open",
-            OutcomeCode(full.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Starts))
+            OutcomeCode(full.Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Starts))
         );
         Assert.Equal(
             "registration.not_open",
-            OutcomeCode(full.Halted().ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+            OutcomeCode(full.Halted().Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
         );
     }
 
     [Fact]
     public void a_person_who_switches_holds_a_seat_in_the_new_mode_only()
     {
-        var switched = full.After(it => it.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
-            .After(it => it.ChooseAttendanceMode(Id(2), AttendanceMode.Digital, Noon));
+        var switched = full.After(it => it.Bookings.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+            .After(it => it.Bookings.ChooseAttendanceMode(Id(2), AttendanceMode.Digital, Noon));
         Assert.Equal(
             (2, 0, 1),
             (switched.Seats.Digital!.Taken, switched.Seats.Physical!.Taken, switched.Seats.Physical.Offered)
         );
         Assert.Equal(
             "registration.mode_full",
-            OutcomeCode(switched.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon))
+            OutcomeCode(switched.Bookings.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon))
         );
     }
 }

@@ -40,8 +40,8 @@ public class TakingOverTheLine
     public void going_digital_offers_a_free_seat_to_the_person_who_waited_longest()
     {
         var left = hybrid
-            .After(it => it.CancelRegistration(Id(3), true, Noon))
-            .After(it => it.CancelRegistration(Id(4), true, Noon))
+            .After(it => it.Bookings.CancelRegistration(Id(3), true, Noon))
+            .After(it => it.Bookings.CancelRegistration(Id(4), true, Noon))
             .RegisterEach([5, 6]);
         Assert.Equal(RegistrationState.Waitlisted, left.Of(6).State);
         var digital = left.Reshaped(To(ActivityShape.Digital, digital: 2));

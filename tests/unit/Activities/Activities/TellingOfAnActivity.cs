@@ -68,17 +68,22 @@ public class TellingOfAnActivity
         new("becomes digital", Opened, it => it.Reshape(To(ActivityShape.Digital)), Said),
         new("moves", Opened, it => it.Reshape(To(ActivityShape.Physical).At(Starts.AddDays(1))), Said),
         new("is cancelled", Opened, it => it.Reshape(To(ActivityShape.Cancelled)), Said),
-        new("registers somebody", Opened, it => it.Register(Person(1), Id(1), SeatRequest(), [], Noon), Nothing),
+        new(
+            "registers somebody",
+            Opened,
+            it => it.SignUps.Register(Person(1), Id(1), SeatRequest(), [], Noon),
+            Nothing
+        ),
         new(
             "is full",
             OpenWith(new(new(1, []), null, null)),
-            it => it.Register(Person(1), Id(1), SeatRequest(), [], Noon),
+            it => it.SignUps.Register(Person(1), Id(1), SeatRequest(), [], Noon),
             Nothing
         ),
         new(
             "takes a registration back",
             Opened.RegisterEach(1),
-            it => it.CancelRegistration(Id(1), true, Noon),
+            it => it.Bookings.CancelRegistration(Id(1), true, Noon),
             Nothing
         ),
         new(

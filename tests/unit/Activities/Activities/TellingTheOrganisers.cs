@@ -81,7 +81,7 @@ public partial class TellingTheOrganisers
             "activity.left: sagatun kbt"
         ),
         new("opens", Confirmed, it => it.OpenRegistration(Editor(Sagatun), null, Noon), ""),
-        new("registers", Opened, it => it.Register(Person(1), Id(1), SeatRequest(), [], Noon), ""),
+        new("registers", Opened, it => it.SignUps.Register(Person(1), Id(1), SeatRequest(), [], Noon), ""),
         new("holds", Opened, it => it.MarkAsHeld(Editor(Sagatun), null, Ends), ""),
     ];
 

@@ -98,11 +98,13 @@ public class TheConferenceOf2023
         var chosen = Enumerable
             .Range(1, 40)
             .Aggregate(held, (it, number) =>
-                it.After(current => current.ChooseAttendanceMode(Id(number), AttendanceMode.Digital, noon))
+                it.After(current => current.Bookings.ChooseAttendanceMode(Id(number), AttendanceMode.Digital, noon))
             );
         var left = Enumerable
             .Range(541, 10)
-            .Aggregate(chosen, (it, number) => it.After(current => current.CancelRegistration(Id(number), true, noon)));
+            .Aggregate(chosen, (it, number) =>
+                it.After(current => current.Bookings.CancelRegistration(Id(number), true, noon))
+            );
         var over = left.After(it => it.ApplyDueChanges(noon.AddDays(7)));
         Assert.Equal(interested - 10, over.Seats.Digital!.Taken);
         Assert.All(over.Seats.All.Values, it => Assert.Null(it.ChooseUntil));
@@ -115,7 +117,7 @@ public class TheConferenceOf2023
         var reported = Enumerable
             .Range(1, interested)
             .Aggregate(held.After(it => it.ApplyDueChanges(noon.AddDays(7))), (it, number) =>
-                it.After(current => current.RecordAttendance(Editor(centres[0]), Id(number), starts))
+                it.After(current => current.Attendance.RecordAttendance(Editor(centres[0]), Id(number), starts))
             )
             .After(it => it.MarkAsHeld(Editor(centres[1]), null, end))
             .After(it => it.MarkAsReported(Editor(centres[2]), null, end));
@@ -162,7 +164,7 @@ public class TheConferenceOf2023
         return Enumerable
             .Range(1, interested)
             .Aggregate(open, (it, number) =>
-                it.After(current => current.Register(Person(number), Id(number), SeatRequest(), [], noon))
+                it.After(current => current.SignUps.Register(Person(number), Id(number), SeatRequest(), [], noon))
             );
     }
 

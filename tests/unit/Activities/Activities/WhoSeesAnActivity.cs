@@ -52,8 +52,8 @@ public class WhoSeesAnActivity
                 Proposed.MarkAsHeld(Editor(Bikuben), 7, Noon),
                 Proposed.MarkAsReported(Editor(Bikuben), 7, Noon),
                 Proposed.Reshape(Editor(Bikuben), 7, To(ActivityShape.Digital) with { Reason = "" }, "", Noon),
-                Proposed.Register(Person(1), Id(1), SeatRequest(party: 99), [], Noon),
-                Proposed.RecordAttendance(Editor(Bikuben), Id(1), Noon),
+                Proposed.SignUps.Register(Person(1), Id(1), SeatRequest(party: 99), [], Noon),
+                Proposed.Attendance.RecordAttendance(Editor(Bikuben), Id(1), Noon),
             ],
             it => Assert.Equal("activity.not_found", OutcomeCode(it))
         );

@@ -12,7 +12,7 @@ public class WithdrawingAndPromoting
     [Theory, InlineData(true, SeatCause.Withdrawal), InlineData(false, SeatCause.Removal)]
     public void cancelling_offers_the_seat_to_the_first_on_the_waiting_list(bool isOwn, SeatCause cause)
     {
-        var seated = full.CancelRegistration(Id(2), isOwn, Noon).SeatChanges();
+        var seated = full.Bookings.CancelRegistration(Id(2), isOwn, Noon).SeatChanges();
         Assert.Equal(
             [(Id(2), RegistrationState.Cancelled, cause), (Id(3), RegistrationState.Offered, cause)],
             seated.Select(it => (it.Registration, it.State, it.Cause))
@@ -26,7 +26,7 @@ public class WithdrawingAndPromoting
         var activity = OpenWith(new(new(1, []), null, null), rules: atOnce).RegisterEach([1, 2]);
         Assert.Equal(
             [RegistrationState.Cancelled, RegistrationState.Registered],
-            activity.CancelRegistration(Id(1), true, Noon).SeatChanges().Select(change => change.State)
+            activity.Bookings.CancelRegistration(Id(1), true, Noon).SeatChanges().Select(change => change.State)
         );
     }
 
@@ -35,14 +35,15 @@ public class WithdrawingAndPromoting
         Assert.Equal(
             "so",
             OutcomeCode(
-                full.After(it => it.CancelRegistration(Id(2), true, Noon)).CancelRegistration(Id(2), false, Noon)
+                full.After(it => it.Bookings.CancelRegistration(Id(2), true, Noon))
+                    .Bookings.CancelRegistration(Id(2), false, Noon)
             )
         );
 
     [Fact]
     public void leaving_the_waiting_list_moves_the_others_up_and_seats_nobody()
     {
-        var decision = full.CancelRegistration(Id(3), true, Noon);
+        var decision = full.Bookings.CancelRegistration(Id(3), true, Noon);
         Assert.Single(decision.SeatChanges());
         Assert.Equal(RegistrationIds(4), full.After(decision).WaitingList());
     }
@@ -50,18 +51,21 @@ public class WithdrawingAndPromoting
     [Fact]
     public void declining_an_offer_passes_the_offer_to_the_next_person()
     {
-        var offered = full.After(it => it.CancelRegistration(Id(2), true, Noon));
+        var offered = full.After(it => it.Bookings.CancelRegistration(Id(2), true, Noon));
         Assert.Equal(
             [(Id(3), RegistrationState.Cancelled), (Id(4), RegistrationState.Offered)],
-            offered.CancelRegistration(Id(3), true, Noon).SeatChanges().Select(it => (it.Registration, it.State))
+            offered
+                .Bookings.CancelRegistration(Id(3), true, Noon)
+                .SeatChanges()
+                .Select(it => (it.Registration, it.State))
         );
     }
 
     [Fact]
     public void registering_again_after_cancelling_goes_to_the_end_of_the_waiting_list()
     {
-        var again = full.After(it => it.CancelRegistration(Id(3), true, Noon))
-            .After(it => it.Register(Person(3), Id(30), SeatRequest(), [Id(3)], Noon));
+        var again = full.After(it => it.Bookings.CancelRegistration(Id(3), true, Noon))
+            .After(it => it.SignUps.Register(Person(3), Id(30), SeatRequest(), [Id(3)], Noon));
         Assert.Equal(RegistrationIds(4, 30), again.WaitingList());
     }
 
@@ -81,7 +85,11 @@ public class WithdrawingAndPromoting
         var activity = OpenWith(new(new(4, []), null, null)).RegisterEach(1, party: 4).RegisterEach([2, 3, 4, 5, 6]);
         Assert.Equal(
             RegistrationIds(2, 3, 4, 5),
-            activity.CancelRegistration(Id(1), true, Noon).SeatChanges().Skip(1).Select(change => change.Registration)
+            activity
+                .Bookings.CancelRegistration(Id(1), true, Noon)
+                .SeatChanges()
+                .Skip(1)
+                .Select(change => change.Registration)
         );
     }
 
@@ -89,7 +97,7 @@ public class WithdrawingAndPromoting
     public void a_seat_freed_in_a_postponed_or_cancelled_activity_is_offered_only_after_resuming(ActivityShape shape)
     {
         var halted = full.Halted(shape);
-        var left = halted.CancelRegistration(Id(2), true, Noon);
+        var left = halted.Bookings.CancelRegistration(Id(2), true, Noon);
         Assert.Single(left.SeatChanges());
         var back = halted.After(left).Reshape(To(ActivityShape.Physical));
         Assert.Equal(
@@ -101,14 +109,18 @@ public class WithdrawingAndPromoting
     [Theory, InlineData(true), InlineData(false)]
     public void cancelling_a_registration_after_the_start_is_refused(bool isOwn)
     {
-        Assert.Equal("yes", OutcomeCode(full.CancelRegistration(Id(2), isOwn, Starts.AddTicks(-1))));
-        Assert.Equal("registration.has_begun", OutcomeCode(full.CancelRegistration(Id(2), isOwn, Starts)));
-        Assert.Equal("registration.has_begun", OutcomeCode(full.CancelRegistration(Id(3), isOwn, Starts)));
-        Assert.Equal("registration.has_begun", OutcomeCode(full.Held().CancelRegistration(Id(2), isOwn, Ends)));
+        Assert.Equal("yes", OutcomeCode(full.Bookings.CancelRegistration(Id(2), isOwn, Starts.AddTicks(-1))));
+        Assert.Equal("registration.has_begun", OutcomeCode(full.Bookings.CancelRegistration(Id(2), isOwn, Starts)));
+        Assert.Equal("registration.has_begun", OutcomeCode(full.Bookings.CancelRegistration(Id(3), isOwn, Starts)));
+        Assert.Equal(
+            "registration.has_begun",
+            OutcomeCode(full.Held().Bookings.CancelRegistration(Id(2), isOwn, Ends))
+        );
         Assert.Equal(
             "so",
             OutcomeCode(
-                full.After(it => it.CancelRegistration(Id(2), true, Noon)).CancelRegistration(Id(2), isOwn, Ends)
+                full.After(it => it.Bookings.CancelRegistration(Id(2), true, Noon))
+                    .Bookings.CancelRegistration(Id(2), isOwn, Ends)
             )
         );
     }
@@ -116,5 +128,5 @@ public class WithdrawingAndPromoting
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
     public void a_registration_for_a_postponed_or_cancelled_activity_can_be_cancelled_after_its_date(
         ActivityShape shape
-    ) => Assert.Equal("yes", OutcomeCode(full.Halted(shape).CancelRegistration(Id(2), true, Ends.AddDays(1))));
+    ) => Assert.Equal("yes", OutcomeCode(full.Halted(shape).Bookings.CancelRegistration(Id(2), true, Ends.AddDays(1))));
 }

@@ -79,12 +79,15 @@ public class DecidingAfterAnOutage
     {
         var offered = OpenWith(new(new(1, []), null, null))
             .RegisterEach([1, 2])
-            .After(it => it.CancelRegistration(Id(1), isOwn: true, Noon));
+            .After(it => it.Bookings.CancelRegistration(Id(1), isOwn: true, Noon));
         var late = Starts.AddHours(-1);
 
-        Assert.Equal(Starts, offered.After(it => it.RestartAnswerDeadlines(late, [], late)).Of(2).OfferUntil);
-        Assert.Empty(offered.RestartAnswerDeadlines(resumed: Noon, [], late).Events);
-        Assert.Empty(offered.RestartAnswerDeadlines(Starts, [], Starts).Events);
+        Assert.Equal(
+            Starts,
+            offered.After(it => it.AnswerDeadlines.RestartAnswerDeadlines(late, [], late)).Of(2).OfferUntil
+        );
+        Assert.Empty(offered.AnswerDeadlines.RestartAnswerDeadlines(resumed: Noon, [], late).Events);
+        Assert.Empty(offered.AnswerDeadlines.RestartAnswerDeadlines(Starts, [], Starts).Events);
     }
 
     [Fact]
@@ -95,7 +98,7 @@ public class DecidingAfterAnOutage
 
         Assert.True(
             asked
-                .After(it => it.RestartAnswerDeadlines(resumed, [], resumed))
+                .After(it => it.AnswerDeadlines.RestartAnswerDeadlines(resumed, [], resumed))
                 .After(it => it.ApplyDueChanges(resumed))
                 .Of(1)
                 .IsNeitherCancelledNorAttended

@@ -1,13 +1,24 @@
-using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Who can make a new registration, and when.</summary>
-internal sealed partial record Activity
+/// <summary>Who can make a new registration, and when. Pure.</summary>
+/// <param name="organisers">The centres that see who signs up.</param>
+internal sealed class SignUpRules(
+    Seats seats,
+    SeatRules rules,
+    ActivityTimeline timeline,
+    ActivityFormat format,
+    IEnumerable<OrganisationId> organisers,
+    Func<Caller, CallerRights> rightsOf
+)
 {
+    private Waitlist Waitlist => new(seats, rules, timeline);
+
+    private Bookings Bookings => new(seats, rules, timeline);
+
     /// <summary>Registers a person, last in the order of arrival.</summary>
     /// <param name="id">The id of the new registration.</param>
     /// <param name="registration">The requested registration.</param>
@@ -24,17 +35,17 @@ internal sealed partial record Activity
         EarlierRegistrationOfPerson? earlierRegistration = null
     )
     {
-        var onlyMode = Format == ActivityFormat.Digital ? AttendanceMode.Digital : AttendanceMode.Physical;
+        var onlyMode = format == ActivityFormat.Digital ? AttendanceMode.Digital : AttendanceMode.Physical;
         Registration requested = new(
             id,
-            Seats.NextOrder,
+            seats.NextOrder,
             registration.IsModeOmitted ? onlyMode : registration.Mode,
             registration.Party,
             registration.ShareOf,
             RegistrationState.Registered,
             SeatCause.Free
         );
-        var refusal = CheckVisible(by)
+        var refusal = rightsOf(by).VisibilityRefusal
             ?? CheckCallerMayRegisterPerson(by, registration)
             ?? CheckNotRegistered(earlier, now)
             ?? CheckSignUpIsOpen(by, now)
@@ -47,7 +58,7 @@ internal sealed partial record Activity
             return refusal;
         }
 
-        var isWaitlisted = MustWait(requested, now);
+        var isWaitlisted = Waitlist.MustWait(requested, now);
         return new Registered(id, requested.Mode, requested.Party, requested.ShareOf, isWaitlisted)
         {
             // A repeat shares the seat of the first registration.
@@ -56,16 +67,39 @@ internal sealed partial record Activity
             // A duplicate counts like any other, so that the caller does not learn that the person has signed up.
             DuplicateOf = earlierRegistration is { IsKnownToCaller: false } ? earlierRegistration.Id : null,
             EnteredWith = registration.Person is null ? null : by.Key,
-            IsAddedLate = HasTakenPlace(now),
+            IsAddedLate = timeline.HasTakenPlace(now),
         };
     }
 
-    /// <summary>After the last start, no free seat is offered, but those who wait still come first.</summary>
-    private bool MustWait(Registration requested, DateTimeOffset now)
+    /// <summary>A larger party adds people, which a key that only writes cannot do while the form is closed.</summary>
+    public Decision<ActivityEvent> ResizePartyFor(Caller by, RegistrationId id, int party, DateTimeOffset now)
     {
-        var pool = Seats.Of(requested.Mode)!;
-        var isSeatOwed = !IsAllocatingSeats(now) && pool.NextArrivalNumberToSeat(SeatRules.MostPasses) is not null;
-        return isSeatOwed || !pool.HasRoomFor(requested, SeatRules.MostPasses);
+        var addsPeople = party > seats.FindRegistration(id)?.Party;
+        return addsPeople && IsClosedForWriteOnlyKey(by, now)
+            ? ActivityRefusals.NotOpen
+            : Bookings.ResizeParty(id, party, now);
+    }
+
+    /// <summary>
+    /// The seats of somebody whom a centre adds: in the room if there is one, and from the centre's share if it has
+    /// one.
+    /// </summary>
+    public NewRegistration NewRegistrationByCentre(OrganisationId centre, RegistrantDetails details, int party)
+    {
+        var mode = seats.Of(AttendanceMode.Physical) is null ? AttendanceMode.Digital : AttendanceMode.Physical;
+        var hasShare = seats.Of(mode)?.Plan.Shares.Any(it => it.Centre == centre) == true;
+        return new(mode, party, hasShare ? centre : null, Organisation: null, Person: null, details);
+    }
+
+    public Refusal? CheckSignUpIsOpen(Caller by, DateTimeOffset now)
+    {
+        if (IsOrganiser(by))
+        {
+            return IsClosedForWriteOnlyKey(by, now) ? ActivityRefusals.NotOpen : CheckOrganiserCanAddParticipants(now);
+        }
+
+        var mustSignUpElsewhere = timeline.Facts!.Profile.SignUpUrl is not null && !rightsOf(by).IsCoOrganiser;
+        return timeline.TakesSignUps(now) && !mustSignUpElsewhere ? null : ActivityRefusals.NotOpen;
     }
 
     /// <summary>Refuses a sign-up if a centre has joined since its form promised who would see it.</summary>
@@ -76,11 +110,11 @@ internal sealed partial record Activity
             return null;
         }
 
-        return OwnerAndAcceptedCentres.All(named.Contains) ? null : ActivityRefusals.NewOrganiser;
+        return organisers.All(named.Contains) ? null : ActivityRefusals.NewOrganiser;
     }
 
     private Refusal? CheckModeIsKnown(NewRegistration registration) =>
-        registration.IsModeOmitted && Format == ActivityFormat.Hybrid ? ActivityRefusals.ModeRequired : null;
+        registration.IsModeOmitted && format == ActivityFormat.Hybrid ? ActivityRefusals.ModeRequired : null;
 
     private static Refusal? CheckRegistrantTextLimits(RegistrantDetails? details) =>
         details is null ? null : RegistrantDetailsFields.All.Check(details);
@@ -94,59 +128,48 @@ internal sealed partial record Activity
         }
 
         // A co-organising partner can enter somebody's details, but cannot register a person by their id.
-        var isEnteredByPartner = registration.Details is not null && IsCoOrganiser(by);
-        return EditsForOrganiser(by) || isEnteredByPartner ? null : ActivityRefusals.ForOthers;
+        var isEnteredByPartner = registration.Details is not null && rightsOf(by).IsCoOrganiser;
+        return IsOrganiser(by) || isEnteredByPartner ? null : ActivityRefusals.ForOthers;
     }
 
     private Refusal? CheckNotRegistered(ImmutableArray<RegistrationId> earlier, DateTimeOffset now)
     {
         var isRegistered = earlier.Any(id =>
-            Seats.FindRegistration(id) is { } registration && IsExpectedToAttend(registration, now)
+            seats.FindRegistration(id) is { } registration && timeline.IsExpectedToAttend(registration, now)
         );
         return isRegistered ? ActivityRefusals.AlreadyRegistered : null;
     }
 
-    public Refusal? CheckSignUpIsOpen(Caller by, DateTimeOffset now)
-    {
-        if (EditsForOrganiser(by))
-        {
-            return IsClosedForWriteOnlyKey(by, now) ? ActivityRefusals.NotOpen : CheckOrganiserCanAddParticipants(now);
-        }
-
-        var mustSignUpElsewhere = Facts!.Profile.SignUpUrl is not null && !IsCoOrganiser(by);
-        return TakesSignUps(now) && !mustSignUpElsewhere ? null : ActivityRefusals.NotOpen;
-    }
-
     /// <summary>A key that cannot see the participants usually serves a public form, where nobody vets sign-ups.</summary>
     private bool IsClosedForWriteOnlyKey(Caller by, DateTimeOffset now) =>
-        EditsForOrganiser(by) && !by.MayReadRegistrations() && !TakesSignUps(now);
+        IsOrganiser(by) && !by.MayReadRegistrations() && !timeline.TakesSignUps(now);
 
     /// <summary>Organisers can add people who call or come, whether or not the public can sign up.</summary>
     private Refusal? CheckOrganiserCanAddParticipants(DateTimeOffset now)
     {
-        if (!IsPublic || HaltState != ActivityHaltState.None)
+        if (timeline.Phase < ActivityPhase.Confirmed || timeline.IsHalted)
         {
             return ActivityRefusals.NotOpen;
         }
 
         // The retention period counts from the end, so without one the names would never be erased.
-        if (Times.Ends is not { } ends)
+        if (timeline.Times.Ends is not { } ends)
         {
             return ActivityRefusals.NeedsTimes;
         }
 
-        return now < ends.AddDays(SeatRules.RetentionDays) ? null : ActivityRefusals.NotOpen;
+        return now < ends.AddDays(rules.RetentionDays) ? null : ActivityRefusals.NotOpen;
     }
 
     /// <summary>A full activity is no reason to refuse, because it has a waiting list.</summary>
     private Refusal? CheckRequestedSeats(Caller by, Registration requested)
     {
-        if (Seats.Of(requested.Mode) is not { } pool)
+        if (seats.Of(requested.Mode) is not { } pool)
         {
             return ActivityRefusals.NoSuchMode;
         }
 
-        if (IsPartyTooLarge(pool, requested))
+        if (Bookings.IsPartyTooLarge(pool, requested))
         {
             return ActivityRefusals.PartyTooLarge;
         }
@@ -161,28 +184,11 @@ internal sealed partial record Activity
             return ActivityRefusals.NoSuchShare;
         }
 
-        var mayUseShare = by.Organisation == centre || EditsForOrganiser(by);
+        var mayUseShare = by.Organisation == centre || IsOrganiser(by);
         return mayUseShare ? null : ActivityRefusals.ShareOfOthers;
     }
 
-    private bool IsPartyTooLarge(SeatPool pool, Registration registration) =>
-        registration.Party > SeatRules.LargestParty || !pool.CanEverFit(registration);
-
-    private bool EditsForOrganiser(Caller by) => CheckIsOrganiser(by) is null;
-
-    /// <summary>True while registration is open to the public.</summary>
-    [JsonIgnore]
-    public bool IsRegistrationOpen => Phase == ActivityPhase.Open && HaltState == ActivityHaltState.None;
-
-    /// <summary>True once it has ended, or is marked as held.</summary>
-    public bool IsOver(DateTimeOffset now) => Phase >= ActivityPhase.Held || Times.Ends <= now;
-
-    /// <summary>True while seats and offers can move, also if only organisers can add people.</summary>
-    [JsonIgnore]
-    public bool IsGoingAhead =>
-        Phase is ActivityPhase.Confirmed or ActivityPhase.Open && HaltState == ActivityHaltState.None;
-
-    private bool TakesSignUps(DateTimeOffset now) => IsRegistrationOpen && now < PlannedDays.SignUpClosesAt(Facts!);
+    private bool IsOrganiser(Caller by) => rightsOf(by).IsOrganiser;
 }
 
 /// <summary>The registration that a person already has when they are registered again.</summary>
