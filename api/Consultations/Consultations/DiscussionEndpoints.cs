@@ -194,7 +194,7 @@ internal static class DiscussionEndpoints
                 new AmendmentAcceptance(number, BasedOn: null, Text: null, Confirmed: []),
                 cancellation
             );
-        return await outcome.ToResultWithDiff(grains.Consultation(id), write.Command.By, cancellation);
+        return outcome.ToResult(AmendmentShownResponse.From);
     }
 
     private static async Task<ApiResult<AmendmentShownResponse>> AcceptRewordedAmendment(
@@ -207,7 +207,7 @@ internal static class DiscussionEndpoints
     {
         AmendmentAcceptance acceptance = new(number, write.Body.BasedOn, write.Body.Text, Confirmed: []);
         var outcome = await grains.Consultation(id).AcceptAmendment(write.Command, acceptance, cancellation);
-        return await outcome.ToResultWithDiff(grains.Consultation(id), write.Command.By, cancellation);
+        return outcome.ToResult(AmendmentShownResponse.From);
     }
 
     private static async Task<ApiResult<AmendmentShownResponse>> RejectAmendment(
@@ -221,7 +221,7 @@ internal static class DiscussionEndpoints
         var outcome = await grains
             .Consultation(id)
             .RejectAmendment(write.Command, number, write.Body.Reason, cancellation);
-        return await outcome.ToResultWithDiff(grains.Consultation(id), write.Command.By, cancellation);
+        return outcome.ToResult(AmendmentShownResponse.From);
     }
 
     private static async Task<ApiResult<CommentResponse>> AddComment(

@@ -55,7 +55,7 @@ internal sealed class FeedbackEndpoints : IEndpoints
     {
         AmendmentExplanation explanation = new(number, write.Body.Explanation);
         var outcome = await grains.Consultation(id).ExplainAmendment(write.Command, explanation, cancellation);
-        return await outcome.ToResultWithDiff(grains.Consultation(id), write.Command.By, cancellation);
+        return outcome.ToResult(AmendmentShownResponse.From);
     }
 
     private static async Task<ApiResult<AmendmentShownResponse>> WithdrawAmendment(
@@ -68,7 +68,7 @@ internal sealed class FeedbackEndpoints : IEndpoints
     {
         AmendmentWithdrawal withdrawal = new(number);
         var outcome = await grains.Consultation(id).WithdrawAmendment(write.Command, withdrawal, cancellation);
-        return await outcome.ToResultWithDiff(grains.Consultation(id), write.Command.By, cancellation);
+        return outcome.ToResult(AmendmentShownResponse.From);
     }
 
     private static async Task<ApiResult<JointResponseResponse>> SetReplyDate(

@@ -75,7 +75,7 @@ internal sealed record Picture
     /// <see cref="CheckRepeatedUpload"/> and <see cref="CheckNotErased"/> come first, before the journal looks for a
     /// repeated command.
     /// </remarks>
-    public Decision<PictureEvent> Store(PictureId id, Caller by, PictureUpload upload, bool mayOwn) =>
+    public Decision<PictureEvent> Store(PictureId id, Caller by, NewPicture upload, bool mayOwn) =>
         Owner switch
         {
             _ when !by.MayEditFor(upload.Owner) => PictureRefusals.NotAnEditor,

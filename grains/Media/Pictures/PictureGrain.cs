@@ -40,7 +40,7 @@ internal sealed class PictureGrain(
             return await ViewForRepeatedUpload(command.By, cancellation);
         }
 
-        PictureUpload upload = new(owner, caption, files);
+        NewPicture upload = new(owner, caption, files);
         var isErased = command.By.MayEditFor(owner) && await IsErasedEverywhere(upload.Photo, cancellation);
         if (Picture.CheckNotErased(isErased) is { } refusal)
         {
@@ -64,7 +64,7 @@ internal sealed class PictureGrain(
         PictureCaption caption,
         ImmutableArray<PictureFile> files,
         CancellationToken cancellation
-    ) => StoreUpload(command, new PictureUpload(owner, caption, files), cancellation);
+    ) => StoreUpload(command, new NewPicture(owner, caption, files), cancellation);
 
     public async Task<Outcome<PictureView>> SetCaption(
         Command command,
@@ -197,7 +197,7 @@ internal sealed class PictureGrain(
 
     private async Task<Outcome<PictureView>> StoreUpload(
         Command command,
-        PictureUpload upload,
+        NewPicture upload,
         CancellationToken cancellation
     )
     {

@@ -242,14 +242,9 @@ internal abstract partial class EventSourcedGrain<TState, TEvent>(IJournal<TStat
 
             Decision<TEvent> DecideWithPlan(TState state)
             {
-                isOutdated = !erasure.BasisOf(state).Equals(erasure.BasisOf(before));
-                if (isOutdated)
-                {
-                    return CommonRefusals.StaleVersion(version);
-                }
-
                 var decision = decide(state) with { EventsWhoseWordsAreKept = expected.Events };
-                return decision.Then(_ => plan);
+                isOutdated = decision.Refusal is null && !erasure.BasisOf(state).Equals(erasure.BasisOf(before));
+                return isOutdated ? CommonRefusals.StaleVersion(version) : decision.Then(_ => plan);
             }
         }
 

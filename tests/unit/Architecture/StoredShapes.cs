@@ -54,7 +54,10 @@ public partial class StoredShapes
             from path in Repository.SourceFiles(project)
             from Match read in ReadCall().Matches(File.ReadAllText(Path.Combine(Repository.Root, project, path)))
             select read.Groups["type"].Value;
-        var types = assemblies.SelectMany(it => it.GetTypes()).ToLookup(it => it.Name);
+        var types = assemblies
+            .SelectMany(it => it.GetTypes())
+            .Where(it => !it.IsNested || it.IsNestedPrivate)
+            .ToLookup(it => it.Name);
         return names.Distinct().SelectMany(name => types[name]).SelectMany(it => Describe(it, it.Name, parents: []));
     }
 

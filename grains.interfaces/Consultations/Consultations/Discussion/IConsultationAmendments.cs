@@ -27,7 +27,7 @@ public interface IConsultationAmendments : IGrainWithStringKey
 
     /// <summary>Gives an open amendment an explanation, or replaces it. For its author's organisation.</summary>
     [Alias("explain-amendment")]
-    Task<Outcome<AmendmentView>> ExplainAmendment(
+    Task<Outcome<AmendmentWithDiff>> ExplainAmendment(
         Command command,
         AmendmentExplanation explanation,
         CancellationToken cancellation
@@ -35,7 +35,7 @@ public interface IConsultationAmendments : IGrainWithStringKey
 
     /// <summary>Withdraws an open amendment. For its author's organisation. Idempotent.</summary>
     [Alias("withdraw-amendment")]
-    Task<Outcome<AmendmentView>> WithdrawAmendment(
+    Task<Outcome<AmendmentWithDiff>> WithdrawAmendment(
         Command command,
         AmendmentWithdrawal withdrawal,
         CancellationToken cancellation
@@ -59,7 +59,7 @@ public interface IConsultationAmendments : IGrainWithStringKey
     /// has changed since the version on which the caller saw the result.
     /// </summary>
     [Alias("accept-amendment")]
-    Task<Outcome<AmendmentView>> AcceptAmendment(
+    Task<Outcome<AmendmentWithDiff>> AcceptAmendment(
         Command command,
         AmendmentAcceptance acceptance,
         CancellationToken cancellation
@@ -67,14 +67,14 @@ public interface IConsultationAmendments : IGrainWithStringKey
 
     /// <summary>Rejects an amendment, with a reason.</summary>
     [Alias("reject-amendment")]
-    Task<Outcome<AmendmentView>> RejectAmendment(
+    Task<Outcome<AmendmentWithDiff>> RejectAmendment(
         Command command,
         int id,
         string reason,
         CancellationToken cancellation
     );
 
-    /// <summary>Returns an amendment with its changes, which are costly to compute in a long section.</summary>
+    /// <summary>Returns an amendment with its changes.</summary>
     [Alias("amendment")]
     Task<Outcome<AmendmentWithDiff>> GetAmendment(Caller by, int id, CancellationToken cancellation);
 

@@ -61,7 +61,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         });
     }
 
-    public async Task<Outcome<AmendmentView>> ExplainAmendment(
+    public async Task<Outcome<AmendmentWithDiff>> ExplainAmendment(
         Command command,
         AmendmentExplanation explanation,
         CancellationToken cancellation
@@ -77,12 +77,12 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         return await Execute(
             command,
             it => AmendmentsFor(it, command).Explain(amendment, explanation, storedTexts[0]),
-            (_, _, _) => discussion.ReadAmendment(Id, explanation.Amendment, cancellation),
+            (it, _, _) => BuildAmendmentView(it.State, explanation.Amendment, cancellation),
             cancellation
         );
     }
 
-    public async Task<Outcome<AmendmentView>> WithdrawAmendment(
+    public async Task<Outcome<AmendmentWithDiff>> WithdrawAmendment(
         Command command,
         AmendmentWithdrawal withdrawal,
         CancellationToken cancellation
@@ -92,7 +92,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         return await Execute(
             command,
             it => AmendmentsFor(it, command).Withdraw(amendment),
-            (_, _, _) => discussion.ReadAmendment(Id, withdrawal.Amendment, cancellation),
+            (it, _, _) => BuildAmendmentView(it.State, withdrawal.Amendment, cancellation),
             cancellation
         );
     }
@@ -120,7 +120,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         );
     }
 
-    public async Task<Outcome<AmendmentView>> AcceptAmendment(
+    public async Task<Outcome<AmendmentWithDiff>> AcceptAmendment(
         Command command,
         AmendmentAcceptance acceptance,
         CancellationToken cancellation
@@ -128,7 +128,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         AmendmentAcceptanceFields.All.Check(acceptance)
         ?? await RetryIfWrittenMeanwhile(() => TryAcceptAmendment(command, acceptance, cancellation));
 
-    public async Task<Outcome<AmendmentView>> RejectAmendment(
+    public async Task<Outcome<AmendmentWithDiff>> RejectAmendment(
         Command command,
         int id,
         string reason,
@@ -145,7 +145,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         return await Execute(
             command,
             it => AmendmentsFor(it, command).Reject(id, reason, storedTexts[0], authors),
-            (_, _, _) => discussion.ReadAmendment(Id, id, cancellation),
+            (it, _, _) => BuildAmendmentView(it.State, id, cancellation),
             cancellation
         );
     }
@@ -179,7 +179,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
     private AmendmentDecisions AmendmentsFor(Consultation state, Command command) =>
         new(state.Response, WorkContextFor(state, command));
 
-    private async Task<Outcome<AmendmentView>> TryAcceptAmendment(
+    private async Task<Outcome<AmendmentWithDiff>> TryAcceptAmendment(
         Command command,
         AmendmentAcceptance acceptance,
         CancellationToken cancellation
@@ -195,7 +195,7 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         return await Execute(
             command,
             it => AmendmentsFor(it, command).Accept(acceptance, rebased.Value, authors),
-            (_, _, _) => discussion.ReadAmendment(Id, acceptance.Amendment, cancellation),
+            (it, _, _) => BuildAmendmentView(it.State, acceptance.Amendment, cancellation),
             cancellation
         );
     }
@@ -227,21 +227,19 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
             : rebased;
     }
 
-    private async Task<AmendmentWithDiff> BuildViewOfNewAmendment(
+    private Task<AmendmentWithDiff> BuildViewOfNewAmendment(
         Versioned<Consultation> current,
         Caller by,
         CancellationToken cancellation
-    )
-    {
-        var response = current.State.Response;
-        var found = await discussion.LoadAmendmentWithDifferences(
-            Id,
-            response,
-            response.Amendments.Count,
-            cancellation
-        );
-        return found!;
-    }
+    ) => BuildAmendmentView(current.State, current.State.Response.Amendments.Count, cancellation);
+
+    private async Task<AmendmentWithDiff> BuildAmendmentView(
+        Consultation consultation,
+        int id,
+        CancellationToken cancellation
+    ) =>
+        await discussion.LoadAmendmentWithDifferences(Id, consultation.Response, id, cancellation)
+        ?? throw new InvalidDataException($"Amendment {id} of {Id} is missing.");
 
     private static Task<Outcome<T>> RetryIfWrittenMeanwhile<T>(Func<Task<Outcome<T>>> prepareAndExecute) =>
         OptimisticWrite.RetryWhileOutdated(async () =>

@@ -176,10 +176,6 @@ internal sealed class ResponseDiscussion(
     }
 
     /// <summary>The amendment must exist.</summary>
-    public async Task<AmendmentView> ReadAmendment(ConsultationId id, int amendment, CancellationToken cancellation) =>
-        await FindAmendment(id, amendment, cancellation)
-        ?? throw new InvalidDataException($"Amendment {amendment} of {id} is missing.");
-
     public async Task<AmendmentView?> FindAmendment(ConsultationId id, int amendment, CancellationToken cancellation) =>
         (await ListAmendments(id, null, amendment - 1, 1, cancellation)).FirstOrDefault(it => it.Id == amendment);
 

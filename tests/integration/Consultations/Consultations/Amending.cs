@@ -49,7 +49,7 @@ public class Amending
             )
         ).Value!;
 
-        Assert.Equal(AmendmentState.Accepted, accepted.State);
+        Assert.Equal(AmendmentState.Accepted, accepted.Amendment.State);
         Assert.Equal("Vi avviser forslaget. Vi ber om god tid. Vi takker.\n", await Now(consultation));
         AmendmentAcceptance withoutVersion = new(inTheWay, BasedOn: null, "Egne ord.", Confirmed: []);
         var reworded = await consultation.AcceptAmendment(Does(centres[0]), withoutVersion, none);
@@ -86,13 +86,17 @@ public class Amending
                 )
             )
                 .Value!
+                .Amendment
                 .State
         );
         Assert.Equal(3, (await consultation.GetSection(Editor(centres[0]), 1, none)).Value!.Section.Version);
         var rejected = (
             await consultation.RejectAmendment(Does(centres[0]), inTheWay, "Det står bedre nå", none)
         ).Value!;
-        Assert.Equal((AmendmentState.Rejected, "Det står bedre nå\n"), (rejected.State, rejected.Reason));
+        Assert.Equal(
+            (AmendmentState.Rejected, "Det står bedre nå\n"),
+            (rejected.Amendment.State, rejected.Amendment.Reason)
+        );
         Assert.Equal(
             [1, 3],
             (await consultation.ListAmendments(Editor(centres[2]), AmendmentState.Accepted, 0, 10, none)).Value!.Select(

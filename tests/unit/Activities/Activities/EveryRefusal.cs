@@ -29,7 +29,7 @@ public class EveryRefusal
     [Theory]
     [
         InlineData(typeof(ActivityRefusals), "Activities"),
-        InlineData(typeof(MinutesRefusals), "Proceedings"),
+        InlineData(typeof(MinutesRefusals), "Minutes"),
         InlineData(typeof(EvaluationRefusals), "Evaluations")
     ]
     public void every_refusal_code_appears_in_a_test(Type refusals, string folder) =>

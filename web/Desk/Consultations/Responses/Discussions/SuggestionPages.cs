@@ -77,7 +77,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
             ),
             _ => null,
         };
-        var message = accepted.Value is { IsReworded: true }
+        var message = accepted.Value is { Amendment.IsReworded: true }
             ? SuggestionMessages.Reworded
             : ResponseMessages.SuggestionAccepted;
         return followUp ?? await ContinueInLetter(request, id, accepted.Refusal, message, cancellation);

@@ -4,7 +4,7 @@ using System.Text;
 namespace NetworkBackend.Pictures;
 
 /// <summary>A new picture. Its files are hashed once, because a decision can run several times.</summary>
-internal sealed class PictureUpload(OrganisationId owner, PictureCaption caption, ImmutableArray<PictureFile> files)
+internal sealed class NewPicture(OrganisationId owner, PictureCaption caption, ImmutableArray<PictureFile> files)
 {
     public OrganisationId Owner => owner;
 
