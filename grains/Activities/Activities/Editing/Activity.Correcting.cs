@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
 
 namespace NetworkBackend.Activities;
@@ -5,7 +6,8 @@ namespace NetworkBackend.Activities;
 /// <summary>Limits of texts, and corrections that change nothing else.</summary>
 internal sealed partial record Activity
 {
-    private ActivityShape CurrentShape =>
+    [JsonIgnore]
+    public ActivityShape CurrentShape =>
         (HaltState, Format) switch
         {
             (ActivityHaltState.Cancelled, _) => ActivityShape.Cancelled,
@@ -32,14 +34,7 @@ internal sealed partial record Activity
         return Decision.Of<ActivityEvent>(redacted).Erasing(hashes);
     }
 
-    /// <summary>True if a change says how things are, with a reason that may be new.</summary>
-    private bool ChangesOnlyReason(ScheduleChange change) =>
-        ReasonHash is not null
-        && change.To == CurrentShape
-        && change is { Physical: null, Digital: null, Starts: null, Ends: null, Days.IsEmpty: true }
-        && !string.IsNullOrWhiteSpace(change.Reason);
-
-    private Decision<ActivityEvent> CorrectReshapeReason(string hash, DateTimeOffset now) =>
+    public Decision<ActivityEvent> CorrectReshapeReason(string hash, DateTimeOffset now) =>
         ReasonHash is null || ReasonHash == hash ? Decision.AlreadySo : new ActivityReasonCorrected(hash, now);
 
     /// <summary>What has taken place stays as it was, apart from its words and its picture.</summary>
@@ -67,7 +62,7 @@ internal sealed partial record Activity
             Welcome = null,
         };
 
-    private Refusal? CheckTextLimits(ActivityFacts facts) =>
+    public Refusal? CheckTextLimits(ActivityFacts facts) =>
         ActivityProfileFields.All.Check(facts.Profile, Facts?.Profile)
         ?? ShownSessionFields.All.CheckEach(facts.Programme, Facts?.Programme ?? [])
         ?? NewActivityFields.Meeting.Check(facts.Meeting, Facts?.Meeting)

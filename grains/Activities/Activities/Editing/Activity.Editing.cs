@@ -235,14 +235,14 @@ internal sealed partial record Activity
     /// True if there would be fewer seats than people who have them. Then a change of the format shows first whom it
     /// concerns.
     /// </summary>
-    private bool WouldTakeSeatsAway(PlannedSeats seats)
+    public bool WouldTakeSeatsAway(PlannedSeats seats)
     {
         var replanned = Seats.WithPoolPlans(seats.Physical, seats.Digital);
         return (MayReduceSeats(seats.Physical, Seats.Physical?.Plan) && replanned.Physical!.IsOverfull)
             || (MayReduceSeats(seats.Digital, Seats.Digital?.Plan) && replanned.Digital!.IsOverfull);
     }
 
-    private static bool MayReduceSeats(PoolPlan? after, PoolPlan? before)
+    public static bool MayReduceSeats(PoolPlan? after, PoolPlan? before)
     {
         if (after is null || before is null)
         {

@@ -54,7 +54,7 @@ internal sealed partial record Activity
 
     private bool IsFormatChangedBy(ActivityEdit edit) => edit.Format is { } format && format != Format;
 
-    private bool IsPlaceChangedBy(ActivityChange change)
+    public bool IsPlaceChangedBy(ActivityChange change)
     {
         var stored = Facts!.Profile;
         var profile = change.ProfileFrom(stored) ?? stored;
@@ -132,7 +132,7 @@ internal sealed partial record Activity
         }
 
         var hasOtherPlace = IsPlaceChangedBy(edit.Change);
-        return DecideReshapeEvents(by, shape, facts, reasonHash, hasOtherPlace, now, seats.SharesUntil);
+        return new Reshaping(this, by, reasonHash, now).DecideEvents(shape, facts, hasOtherPlace, seats.SharesUntil);
     }
 
     /// <summary>

@@ -160,7 +160,7 @@ internal sealed partial record Activity
     }
 
     /// <summary>Nobody has come to the new date of a single day, and those who came in vain must hear of it.</summary>
-    private ImmutableArray<ActivityEvent> TakeBackAttendanceOfMovedDay(Caller by, PlannedTime times, DateTimeOffset now)
+    public ImmutableArray<ActivityEvent> TakeBackAttendanceOfMovedDay(Caller by, PlannedTime times, DateTimeOffset now)
     {
         var isSingleDay = Schedule.MeetingDays.Length == 1 && CourseHistory?.HasCourseDays() != true;
         if (!isSingleDay || times.Starts is not { } starts || starts <= now)
@@ -235,6 +235,6 @@ internal sealed partial record Activity
         var facts = days.IsEmpty ? null : ProgrammeDay.ComposeCourse(Facts!, days.Concat(dropped.Select(it => it.Day)));
         return facts is null
             ? ActivityRefusals.WrongDays
-            : DecideReshapeEvents(by, change, facts, reasonHash, hasOtherPlace: false, now);
+            : new Reshaping(this, by, reasonHash, now).DecideEvents(change, facts, hasOtherPlace: false);
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Offerings;
@@ -90,7 +91,7 @@ internal sealed partial record Activity
         return context.PictureAltTextChange.ValidateAndAddToDecision(decision, now);
     }
 
-    private static Refusal? CheckVenueExists(bool isMissing) => isMissing ? ActivityRefusals.NoSuchHouse : null;
+    public static Refusal? CheckVenueExists(bool isMissing) => isMissing ? ActivityRefusals.NoSuchHouse : null;
 
     private Refusal? CheckProposer(Caller by, NewActivity activity, ActivityContext context)
     {
@@ -173,13 +174,15 @@ internal sealed partial record Activity
         return isSignUpHere && Times.Starts is not null && Schedule.NextDayStart(now) is not null;
     }
 
-    private PlannedSeats CurrentSeatPlan => new(Seats.Physical?.Plan, Seats.Digital?.Plan, SeatsReservedUntil);
+    [JsonIgnore]
+    public PlannedSeats CurrentSeatPlan => new(Seats.Physical?.Plan, Seats.Digital?.Plan, SeatsReservedUntil);
 
     /// <summary>
     /// The centres with a share of seats, also those that are no longer organisers: an existing share must not block
     /// other changes.
     /// </summary>
-    private IEnumerable<OrganisationId> CentresWithShares =>
+    [JsonIgnore]
+    public IEnumerable<OrganisationId> CentresWithShares =>
         new[] { Seats.Physical, Seats.Digital }
             .OfType<SeatPool>()
             .SelectMany(it => it.Plan.Shares)

@@ -58,11 +58,11 @@ internal sealed partial record Activity
             .HoldUnreachedOffers(waitingForCall, now)
             .Then(events => With(events).AnswerDeadlines.RestartUnsentOffers(unsent, now));
 
-    private Decision<ActivityEvent> ConfirmScheduleAfterRestore(bool isEntered, DateTimeOffset now) =>
+    public Decision<ActivityEvent> ConfirmScheduleAfterRestore(bool isEntered, DateTimeOffset now) =>
         ScheduleDoubts.IsScheduleLost && isEntered ? new ScheduleConfirmed(now) : Decision.AlreadySo;
 
     /// <summary>The same time and place count too, because the lost change may have been taken back.</summary>
-    private static bool HasTimeAndPlace(ScheduleChange change)
+    public static bool HasTimeAndPlace(ScheduleChange change)
     {
         var hasTime = change is not { Starts: null, Ends: null } || change.Days.Any(it => it.Starts is not null);
         var hasPlace =
