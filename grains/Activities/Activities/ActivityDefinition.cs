@@ -50,7 +50,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             "reason",
         ]);
 
-    public int SnapshotFormatVersion => 13;
+    public int SnapshotFormatVersion => 14;
 
     public Activity With(Activity state, ActivityEvent change) => state.With(change);
 

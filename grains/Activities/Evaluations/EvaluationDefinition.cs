@@ -16,7 +16,7 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
 
     public EventTexts TextLocations { get; } = EventTexts.FromJsonPaths("reason");
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public Evaluation With(Evaluation state, EvaluationEvent change) => state.With(change);
 

@@ -13,7 +13,7 @@ internal sealed class ExternalCalendarDefinition : IAggregateDefinition<External
 
     public ImmutableArray<string> ReadModelTableNames => [];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public ExternalCalendar With(ExternalCalendar state, ExternalCalendarEvent change) => state.With(change);
 

@@ -15,7 +15,7 @@ internal sealed class MinutesDefinition : IAggregateDefinition<ActivityMinutes, 
 
     public ImmutableArray<string> ReadModelTableNames { get; } = ["proceedings_part", "change"];
 
-    public int SnapshotFormatVersion => 4;
+    public int SnapshotFormatVersion => 5;
 
     public ActivityMinutes With(ActivityMinutes state, MinutesEvent change) => state.With(change);
 

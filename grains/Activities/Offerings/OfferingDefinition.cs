@@ -30,7 +30,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
     public ImmutableArray<string> EditEventTypes { get; } = ["offering.written"];
 
-    public int SnapshotFormatVersion => 4;
+    public int SnapshotFormatVersion => 5;
 
     public Offering With(Offering state, OfferingEvent change) => state.With(change);
 

@@ -11,7 +11,7 @@ internal sealed class VisitCountsDefinition : IAggregateDefinition<VisitBook, Vi
 
     public ImmutableArray<string> ReadModelTableNames { get; } = [];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public VisitBook With(VisitBook state, VisitEvent change) => state.With(change);
 

@@ -12,7 +12,7 @@ internal sealed class RequestLogDefinition : IAggregateDefinition<RequestLog, Re
 
     public ImmutableArray<string> ReadModelTableNames => [];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public RequestLog With(RequestLog state, RequestEvent change) => state;
 

@@ -17,7 +17,7 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
 
     public ImmutableArray<string> ReadModelTableNames { get; } = ["webhook_row", "webhook_type", "webhook_notice"];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public Webhook With(Webhook state, WebhookEvent change) => state.With(change);
 

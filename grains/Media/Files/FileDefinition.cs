@@ -15,7 +15,7 @@ internal sealed class FileDefinition : IAggregateDefinition<StoredFile, FileEven
 
     public ImmutableArray<string> ReadModelTableNames { get; } = ["change"];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public StoredFile With(StoredFile state, FileEvent change) => state.With(change);
 

@@ -15,7 +15,7 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
 
     public ImmutableArray<string> ReadModelTableNames { get; } = ["change", "member_change"];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public Picture With(Picture state, PictureEvent change) => state.With(change);
 

@@ -23,7 +23,7 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
     public ImmutableArray<string> ReadModelTableNames { get; } = ["feed_row", "feed_entry", DeadlineRows.Table];
 
     /// <summary>Feeds have no snapshots, because their state is read from rows.</summary>
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public Feed With(Feed state, FeedEvent change) => state.With(change);
 

@@ -18,7 +18,7 @@ internal sealed class NewsImportDefinition : IAggregateDefinition<CentreNewsImpo
     public ImmutableArray<string> ReadModelTableNames { get; } =
     ["imported_key", "merge_proposal", SourceNotices.Table];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public CentreNewsImports With(CentreNewsImports state, NewsImportEvent change) => state.With(change);
 

@@ -20,7 +20,7 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
 
     public ImmutableArray<string> EditEventTypes { get; } = ["page.written"];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public EditablePage With(EditablePage state, PageEvent change) => state.With(change);
 

@@ -14,7 +14,7 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
 
     public ImmutableArray<string> ReadModelTableNames { get; } = ["recommendation", "change"];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public ReportRecommendations With(ReportRecommendations state, RecommendationEvent change) => state.With(change);
 

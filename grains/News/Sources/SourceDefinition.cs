@@ -17,7 +17,7 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
 
     public ImmutableArray<string> ReadModelTableNames { get; } = ["source_row", "source_address", SourceNotices.Table];
 
-    public int SnapshotFormatVersion => 3;
+    public int SnapshotFormatVersion => 4;
 
     public Source With(Source state, SourceEvent change) => state.With(change);
 

@@ -26,6 +26,6 @@ internal sealed class SourceRemovals : IRemovals<Source, SourceEvent>
             Removed when state.State != SourceState.Unknown => new SourceRemoved(),
             _ => Decision.AlreadySo,
         };
-        return decision with { Statements = [PollRecords.DeleteStatement(new SourceId(context.ResourceId))] };
+        return decision.Writing(PollRecords.DeleteStatement(new SourceId(context.ResourceId)));
     }
 }

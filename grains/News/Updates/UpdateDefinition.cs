@@ -37,7 +37,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public ImmutableArray<string> EditEventTypes { get; } = ["update.drafted", "update.edited", "update.revised"];
 
-    public int SnapshotFormatVersion => 17;
+    public int SnapshotFormatVersion => 18;
 
     public Update With(Update state, UpdateEvent change) => state.With(change);
 

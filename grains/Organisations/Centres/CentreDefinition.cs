@@ -29,7 +29,7 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
             Pictures = it => [it.Profile?.Picture, it.Profile?.Logo],
         };
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public bool HasOutbox => true;
 

@@ -15,7 +15,7 @@ internal sealed class HelpWordsDefinition : IAggregateDefinition<HelpWordList, H
 
     public ImmutableArray<string> EditEventTypes { get; } = ["help.written"];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public HelpWordList With(HelpWordList state, HelpWordsEvent change) => state.With(change);
 

@@ -29,7 +29,7 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
             ErasesPictures = it => !it.Events.IsEmpty,
         };
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public Member With(Member state, MemberEvent change) => state.With(change);
 

@@ -11,7 +11,7 @@ internal sealed class MembershipDefinition : IAggregateDefinition<Membership, Me
 
     public ImmutableArray<string> ReadModelTableNames { get; } = ["membership_row", "network_count", "change"];
 
-    public int SnapshotFormatVersion => 2;
+    public int SnapshotFormatVersion => 3;
 
     public Membership With(Membership state, MembershipEvent change) => state.With(change);
 

@@ -10,7 +10,7 @@ internal sealed class MembershipSyncDefinition : IAggregateDefinition<Membership
 
     public ImmutableArray<string> ReadModelTableNames { get; } = [];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public MembershipSync With(MembershipSync state, SyncEvent change) => state.With(change);
 

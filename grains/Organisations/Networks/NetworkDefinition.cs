@@ -30,7 +30,7 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
             ErasesPictures = it => !it.Events.IsEmpty,
         };
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public bool HasOutbox => true;
 

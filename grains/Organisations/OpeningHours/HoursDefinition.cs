@@ -17,7 +17,7 @@ internal sealed class HoursDefinition : IAggregateDefinition<CentreOpeningHours,
 
     public ImmutableArray<string> EditEventTypes { get; } = ["hours.written", "hours.checked"];
 
-    public int SnapshotFormatVersion => 1;
+    public int SnapshotFormatVersion => 2;
 
     public CentreOpeningHours With(CentreOpeningHours state, HoursEvent change) => state.With(change);
 

@@ -338,7 +338,7 @@ internal sealed record Person
 
         var hasAddress = SignInAddresses.Any(it => it.Organisation == organisation);
         Decision<PersonEvent> decision = hasAddress ? new SignInAddressRevoked(organisation) : Decision.AlreadySo;
-        return decision with { Statements = [SignInAddressRows.RevokeStatement(id, organisation)] };
+        return decision.Writing(SignInAddressRows.RevokeStatement(id, organisation));
     }
 
     /// <param name="localIssuers">The issuers whose identities all count for this organisation only.</param>
@@ -369,7 +369,7 @@ internal sealed record Person
     {
         Decision<PersonEvent> signedOut = new SignedOutEverywhere(account.Organisation, keptSession);
         var address = SignInAddressRows.RevokeStatement(account.Person, account.Organisation);
-        return signedOut with { Statements = [address, Persons.Identities.UnlinkStatement(account)] };
+        return signedOut.Writing(address, Persons.Identities.UnlinkStatement(account));
     }
 
     /// <summary>

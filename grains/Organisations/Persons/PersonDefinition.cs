@@ -10,7 +10,7 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
 
     public ImmutableArray<string> ReadModelTableNames { get; } = ["authority_row"];
 
-    public int SnapshotFormatVersion => 6;
+    public int SnapshotFormatVersion => 7;
 
     public Person With(Person state, PersonEvent change) => state.With(change);
 

@@ -140,13 +140,13 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         }
 
         Decision<PersonEvent> revoked = new SignInAddressRevoked(address.Organisation);
-        return revoked with { Statements = [SignInAddressRows.DeleteStatement(id)] };
+        return revoked.Writing(SignInAddressRows.DeleteStatement(id));
     }
 
     private static Decision<PersonEvent> UnlinkIdentity(string issuer, string person)
     {
         Decision<PersonEvent> unlinked = new IdentityUnlinked(issuer);
         var deletion = Statement.Of($"DELETE FROM identity WHERE person = {person} AND issuer = {issuer}");
-        return unlinked with { Statements = [deletion with { IsErasure = true }] };
+        return unlinked.Writing(deletion with { IsErasure = true });
     }
 }

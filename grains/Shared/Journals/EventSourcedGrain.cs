@@ -10,7 +10,7 @@ namespace NetworkBackend.Shared.Journals;
 /// <see cref="Read"/>.
 /// </summary>
 /// <remarks>A grain without events is deactivated soon, so that requests for invented ids cost almost no memory.</remarks>
-internal abstract partial class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEvent> journal)
+internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEvent> journal)
     : Grain,
         IReplaysErasures,
         IHasCurrentTexts
@@ -32,7 +32,7 @@ internal abstract partial class EventSourcedGrain<TState, TEvent>(IJournal<TStat
     /// <summary>False if nothing was recorded for this id.</summary>
     protected virtual bool Exists => journal.LastCommit.Version > 0;
 
-    protected OutboxDispatcher<TState, TEvent> Outbox => field ??= new(journal, Services.Clock, Services.Log);
+    private OutboxDispatcher<TState, TEvent> Outbox => field ??= new(journal, Services.Clock, Services.Log);
 
     private JournalServices Services => ServiceProvider.GetRequiredService<JournalServices>();
 
@@ -278,7 +278,7 @@ internal abstract partial class EventSourcedGrain<TState, TEvent>(IJournal<TStat
     /// requests would be forwarded to a new activation, which deactivates again, and Orleans rejects a request that is
     /// forwarded twice.
     /// </summary>
-    protected void DeactivateSoonIfUnknown()
+    private void DeactivateSoonIfUnknown()
     {
         if (!Exists)
         {

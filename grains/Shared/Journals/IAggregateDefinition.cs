@@ -33,7 +33,7 @@ internal interface IAggregateDefinition<TState, TEvent>
     /// </summary>
     EventTexts TextLocations => EventTexts.None;
 
-    /// <summary>What its grain's <c>RecordAndEraseEarlier</c> erases; null if the grain never calls that.</summary>
+    /// <summary>What a decision erases with <c>ErasingEarlierVersions</c>; null if none says that.</summary>
     IErasurePlanner<TState, TEvent>? ErasureOfEarlierVersions => null;
 
     /// <summary>Raised when older snapshots can no longer be read. They are then ignored.</summary>

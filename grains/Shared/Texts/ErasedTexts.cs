@@ -13,15 +13,6 @@ internal static class ErasedTexts
 
     private const string Redactions = ".redacted";
 
-    /// <summary>
-    /// What an event that lists these texts needs in its transaction. The type of that event has to end in
-    /// <c>.redacted</c>, and its list has to be called <c>Hashes</c>.
-    /// </summary>
-    public static AppendExtras ErasureAppendExtras(string stream, ImmutableArray<string> hashes) =>
-        hashes.IsEmpty
-            ? AppendExtras.None
-            : new([], [.. hashes.Chunk(HashesPerStatement).Select(it => EraseStatement(stream, it))]) { ErasesTexts = true };
-
     /// <summary>The hashes that an event lists as erased; none unless it is a redaction.</summary>
     public static string[] HashesErasedBy(RecordedEvent recorded) =>
         IsRedaction(recorded) ? JournalJson.Read<RedactionPayload>(recorded.Payload).Hashes : [];

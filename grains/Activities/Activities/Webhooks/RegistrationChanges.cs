@@ -35,7 +35,7 @@ internal sealed class RegistrationChanges(IReadModel readModel) : ISingleton
                     """
                 )
             );
-        return decision with { Statements = [.. decision.Statements, .. inserts] };
+        return decision.Writing(inserts);
     }
 
     /// <summary>Fails if a concurrent call has taken the change, so that it gives no second event.</summary>

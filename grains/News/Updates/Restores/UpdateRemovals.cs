@@ -174,7 +174,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         }
 
         Decision<UpdateEvent> erasure = new OriginalLinkErased(update.Hashes.Attached);
-        return erasure with { Statements = [OriginalLinks.DeleteRedirectsStatement(id)] };
+        return erasure.Writing(OriginalLinks.DeleteRedirectsStatement(id));
     }
 
     private static IEnumerable<Removal> RemovalsOfCoPublishers(Update update) =>
@@ -196,7 +196,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             context.Stream,
             detail: ""
         );
-        return withdrawal with { Statements = [task] };
+        return withdrawal.Writing(task);
     }
 
     private static Decision<UpdateEvent> EndConsent(Update update, OrganisationId party) =>
