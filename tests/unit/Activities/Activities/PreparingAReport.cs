@@ -14,7 +14,7 @@ public class PreparingAReport
 
     [Fact]
     public void a_count_of_nobody_removes_the_day() =>
-        Assert.Empty(counted.With(count with { Counted = new(Physical: 0, Digital: null) }).Reporting.CountedDays);
+        Assert.Empty(counted.With(count with { Counted = new(Physical: 0, Digital: null) }).CountedDays);
 
     [Fact]
     public void publishing_the_report_ends_the_reviews() =>

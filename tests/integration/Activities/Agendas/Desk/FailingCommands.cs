@@ -1,6 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Tests.Silo;
+using NetworkBackend.VisitCounts;
 
 namespace NetworkBackend.Tests.Agendas.Desk;
 
@@ -11,16 +15,21 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter, 
 {
     private static readonly string[] commands =
     [
-        "ExemptFromClosing",
-        "SetDays",
-        "GoOn",
-        "CancelTimes",
-        "OverruleVenueClosing",
-        "AddException",
-        "Reopen",
+        nameof(IActivityDays.SetDays),
+        nameof(IActivityDays.ExemptFromClosing),
+        nameof(IActivityDays.OverruleVenueClosing),
+        nameof(IOfferingGrain.CancelTimes),
+        nameof(IHoursGrain.AddException),
+        nameof(IHoursGrain.ReopenDays),
     ];
 
-    private static readonly string[] countCommands = ["Count", "CountDays", "MarkAsHeld", "SaveReport"];
+    private static readonly string[] countCommands =
+    [
+        nameof(IOfferingGrain.RecordHeadCounts),
+        nameof(IVisitCountsGrain.RecordCounts),
+        nameof(IActivityReporting.MarkAsHeld),
+        nameof(IActivityReporting.SaveReport),
+    ];
 
     private int _commandsUntilFailure;
     private bool _failsAfterCommit;
