@@ -40,7 +40,12 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
         {
             if (
                 address is { Length: > 0 and < MaxSearchLength }
-                && await grains.PageQueries.GetRedirectTarget(address, request.Host.Host, isOnlyOfHost, http.RequestAborted)
+                && await grains.PageQueries.GetRedirectTarget(
+                    address,
+                    request.Host.Host,
+                    isOnlyOfHost,
+                    http.RequestAborted
+                )
                     is { } there
             )
             {

@@ -11,7 +11,10 @@ internal static class NearestCentres
     /// <param name="doors">
     /// The centres' opening statuses, each with its place. Those that are equally near stay in this order.
     /// </param>
-    public static ImmutableArray<OpeningStatus> SortByDistanceFrom(Place here, IEnumerable<(OpeningStatus Door, Place? Place)> doors) =>
+    public static ImmutableArray<OpeningStatus> SortByDistanceFrom(
+        Place here,
+        IEnumerable<(OpeningStatus Door, Place? Place)> doors
+    ) =>
         [
             .. from one in doors
             let distance = one.Place?.DistanceTo(here)

@@ -113,7 +113,10 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         foreach (var address in NumberedAddressesOf(item).Take(1).Prepend(link.AbsolutePath))
         {
             var path = LegacyUrlRedirects.NormalisePath(address);
-            if (await grains.PageQueries.GetRedirectTarget(path, link.IdnHost, isOnlyOfHost: false, cancellation) == there)
+            if (
+                await grains.PageQueries.GetRedirectTarget(path, link.IdnHost, isOnlyOfHost: false, cancellation)
+                == there
+            )
             {
                 return true;
             }

@@ -117,7 +117,14 @@ internal static class Offerings
         {
             var begun = Stopwatch.GetTimestamp();
             if (
-                (await grains.AgendaQueries.ListOccurrences(new(monday, monday.AddDays(6)) { Place = "Hamar" }, null, 100, none))
+                (
+                    await grains.AgendaQueries.ListOccurrences(
+                        new(monday, monday.AddDays(6)) { Place = "Hamar" },
+                        null,
+                        100,
+                        none
+                    )
+                )
                     .Items
                     .Length < Here
             )

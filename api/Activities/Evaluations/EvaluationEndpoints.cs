@@ -95,7 +95,12 @@ internal sealed class EvaluationEndpoints : IEndpoints
     {
         var outcome = await grains
             .Evaluation(id)
-            .SubmitAnswers(write.Command, write.Body.Code, [.. write.Body.Answers.Select(it => it.ToAnswer())], cancellation);
+            .SubmitAnswers(
+                write.Command,
+                write.Body.Code,
+                [.. write.Body.Answers.Select(it => it.ToAnswer())],
+                cancellation
+            );
         return outcome.ToResult(EvaluationResponse.From);
     }
 
@@ -138,7 +143,12 @@ internal sealed class EvaluationEndpoints : IEndpoints
         CancellationToken cancellation
     ) =>
         filter.Page.ToListResponse(
-            await grains.EvaluationQueries.ListResultsForQuestion(filter.Filter, filter.Before, filter.Page.Fetch, cancellation),
+            await grains.EvaluationQueries.ListResultsForQuestion(
+                filter.Filter,
+                filter.Before,
+                filter.Page.Fetch,
+                cancellation
+            ),
             ComparisonListFilter.CursorKeyOf,
             ComparedResponse.From
         );

@@ -69,11 +69,7 @@ internal static class MinutesApiRules
 
     public static ApiRule RedactedVersionsAreGone =>
         new(
-            [
-                MinutesOperations.RedactMinutes,
-                MinutesOperations.RedactQuestion,
-                MinutesOperations.RedactTable,
-            ],
+            [MinutesOperations.RedactMinutes, MinutesOperations.RedactQuestion, MinutesOperations.RedactTable],
             """
             Requests for an erased version return `410 proceedings.redacted`. To erase the current text, change it first.
             """

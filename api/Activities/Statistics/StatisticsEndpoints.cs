@@ -59,7 +59,9 @@ internal sealed class StatisticsEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var counts = AttendanceResponse.From(await grains.ActivityQueries.ListAttendanceCounts(parameters.Filter, cancellation));
+        var counts = AttendanceResponse.From(
+            await grains.ActivityQueries.ListAttendanceCounts(parameters.Filter, cancellation)
+        );
         return await CheckFilteredCentresExist(counts, parameters, grains, cancellation) is { } problem
             ? problem
             : counts;
@@ -72,7 +74,9 @@ internal sealed class StatisticsEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var counts = AttendanceResponse.From(await grains.ActivityQueries.ListAttendanceCounts(parameters.Filter, cancellation));
+        var counts = AttendanceResponse.From(
+            await grains.ActivityQueries.ListAttendanceCounts(parameters.Filter, cancellation)
+        );
         if (await CheckFilteredCentresExist(counts, parameters, grains, cancellation) is { } problem)
         {
             return problem;

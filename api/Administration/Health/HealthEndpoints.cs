@@ -76,12 +76,7 @@ internal static class HealthEndpoints
         OutageProbe probe,
         HttpContext http
     ) =>
-        ProbeReadiness(
-            readiness,
-            http,
-            grains.Installation.Ping,
-            doors.CurrentOpeningHoursCopy is null ? null : probe
-        );
+        ProbeReadiness(readiness, http, grains.Installation.Ping, doors.CurrentOpeningHoursCopy is null ? null : probe);
 
     /// <summary>
     /// With a silo, a failed check is how monitoring learns that the database is away. So only those who ask for it are

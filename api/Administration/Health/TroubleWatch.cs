@@ -86,7 +86,9 @@ internal sealed class TroubleWatch(IGrainFactory grains, ProxyFaults proxyFaults
         ImmutableArray<TroubleKind> troubles;
         try
         {
-            troubles = proxyFaults.WithProxyTroubleIfAny(await grains.StatusQueries.ListTroubles(CancellationToken.None));
+            troubles = proxyFaults.WithProxyTroubleIfAny(
+                await grains.StatusQueries.ListTroubles(CancellationToken.None)
+            );
         }
         catch (Exception failure)
             when (ExceptionMiddleware.ProblemFor(failure).Status == StatusCodes.Status503ServiceUnavailable)

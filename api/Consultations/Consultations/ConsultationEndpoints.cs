@@ -251,7 +251,9 @@ internal sealed class ConsultationEndpoints : IEndpoints
             return GatewayProblems.CursorInvalid;
         }
 
-        var outcome = await grains.Consultation(id).ListSectionVersions(caller, number, after, page.Fetch, cancellation);
+        var outcome = await grains
+            .Consultation(id)
+            .ListSectionVersions(caller, number, after, page.Fetch, cancellation);
         if (!outcome.Succeeded)
         {
             return outcome.Refusal.ToProblem();
@@ -333,7 +335,9 @@ internal sealed class ConsultationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).RedactResponse(write.Command, write.Body.ToRedaction(), cancellation);
+        var outcome = await grains
+            .Consultation(id)
+            .RedactResponse(write.Command, write.Body.ToRedaction(), cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 }

@@ -129,7 +129,10 @@ internal sealed class HubEndpoints : IEndpoints
     )
     {
         // The body of an unknown subscription is not read.
-        if (!SourceId.TryFrom(source, out var id) || !await grains.Source(id).IsCallbackTokenValid(token, http.RequestAborted))
+        if (
+            !SourceId.TryFrom(source, out var id)
+            || !await grains.Source(id).IsCallbackTokenValid(token, http.RequestAborted)
+        )
         {
             return DeliveryUnwanted;
         }

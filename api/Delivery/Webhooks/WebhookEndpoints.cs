@@ -141,7 +141,9 @@ internal sealed class WebhookEndpoints : IEndpoints
     )
     {
         http.Features.Get<RequestSlot>()?.Release();
-        return (await grains.Webhook(webhook).SendTestEvent(write.Command.By, cancellation)).ToResult(DeliveryResponse.From);
+        return (await grains.Webhook(webhook).SendTestEvent(write.Command.By, cancellation)).ToResult(
+            DeliveryResponse.From
+        );
     }
 
     private static async Task<ApiResult<ListResponse<DeliveryResponse>>> ListDeliveries(
@@ -179,7 +181,9 @@ internal sealed class WebhookEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Webhook(webhook).ReplayChangesSince(write.Command.By, write.Body.Since, cancellation);
+        var outcome = await grains
+            .Webhook(webhook)
+            .ReplayChangesSince(write.Command.By, write.Body.Since, cancellation);
         return outcome.ToResult(WebhookResponse.From);
     }
 

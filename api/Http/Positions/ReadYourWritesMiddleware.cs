@@ -25,7 +25,10 @@ internal sealed class ReadYourWritesMiddleware(RequestDelegate next, IGrainFacto
         {
             await GatewayProblems.PositionInvalid.ExecuteAsync(http);
         }
-        else if (position > 0 && !await grains.Installation.HasReachedPosition(http.Caller(), position, http.RequestAborted))
+        else if (
+            position > 0
+            && !await grains.Installation.HasReachedPosition(http.Caller(), position, http.RequestAborted)
+        )
         {
             await GatewayProblems.PositionNotReached.ExecuteAsync(http);
         }

@@ -46,7 +46,10 @@ internal sealed class FileEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.File(id).GetForCaller(PublicIfLackingFileScope(caller), cancellation)).ToResult(StoredFileResponse.From);
+    ) =>
+        (await grains.File(id).GetForCaller(PublicIfLackingFileScope(caller), cancellation)).ToResult(
+            StoredFileResponse.From
+        );
 
     private static async Task<ApiResult<NoContent>> Delete(
         FileId id,

@@ -106,7 +106,9 @@ internal sealed class FeedPinner(IGrainFactory grains) : ISingleton
             return FeedEndpoints.NotFound;
         }
 
-        var outcome = await grains.Feed(feed).PinEntry(write.Command, update, write.Body.ParsePinEndTime(), cancellation);
+        var outcome = await grains
+            .Feed(feed)
+            .PinEntry(write.Command, update, write.Body.ParsePinEndTime(), cancellation);
         return outcome.ToResult(PinResponse.From);
     }
 
@@ -122,6 +124,8 @@ internal sealed class FeedPinner(IGrainFactory grains) : ISingleton
             return FeedEndpoints.NotFound;
         }
 
-        return (await grains.Feed(feed).UnpinEntry(write.Command, update, cancellation)).ToResult(_ => NoContent.Instance);
+        return (await grains.Feed(feed).UnpinEntry(write.Command, update, cancellation)).ToResult(_ =>
+            NoContent.Instance
+        );
     }
 }

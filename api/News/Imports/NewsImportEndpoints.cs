@@ -23,7 +23,9 @@ internal sealed class NewsImportEndpoints : IEndpoints
         group
             .MapMethods("", Endpoints.GetAndHeadMethods, ListMergeProposals)
             .WithOperation(NewsImportOperations.ListMergeProposals);
-        group.MapDelete("/{update}/{into}", DismissMergeProposal).WithOperation(NewsImportOperations.DismissMergeProposal);
+        group
+            .MapDelete("/{update}/{into}", DismissMergeProposal)
+            .WithOperation(NewsImportOperations.DismissMergeProposal);
     }
 
     private static async Task<ApiResult<ListResponse<MergeProposalResponse>>> ListMergeProposals(
@@ -56,5 +58,8 @@ internal sealed class NewsImportEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.NewsImport(id).DismissMergeProposal(write.Command, update, into, cancellation)).ToResult(_ => NoContent.Instance);
+    ) =>
+        (await grains.NewsImport(id).DismissMergeProposal(write.Command, update, into, cancellation)).ToResult(_ =>
+            NoContent.Instance
+        );
 }

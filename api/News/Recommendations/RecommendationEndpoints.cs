@@ -47,7 +47,11 @@ internal sealed class RecommendationEndpoints : IEndpoints
 
         var outcome = await grains
             .Recommendations(id)
-            .ReplaceRecommendations(write.Command, [.. write.Body.Items.Select(it => it.ToRecommendation())], cancellation);
+            .ReplaceRecommendations(
+                write.Command,
+                [.. write.Body.Items.Select(it => it.ToRecommendation())],
+                cancellation
+            );
         var answer = outcome.ToResult(RecommendationsResponse.From);
         if (!write.IsCreateOnly)
         {

@@ -83,7 +83,10 @@ internal sealed class Tails(IGrainFactory grains, ILogger<StreamTail> log) : ISi
 
         protected override async Task WaitForPossibleNewEvents(CancellationToken cancellation)
         {
-            var window = await grains.Feed(feed).GetNewestEntriesWhenChanged(_version, cancellation).WaitAsync(cancellation);
+            var window = await grains
+                .Feed(feed)
+                .GetNewestEntriesWhenChanged(_version, cancellation)
+                .WaitAsync(cancellation);
             _version = window?.Version ?? _version;
         }
 

@@ -275,7 +275,10 @@ internal sealed class UpdateEndpoints : IEndpoints
         Write<SimilarUpdatesRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => ToUpdateResult(await grains.Update(id).ReviewSimilarUpdates(write.Command, write.Body.ToReview(), cancellation));
+    ) =>
+        ToUpdateResult(
+            await grains.Update(id).ReviewSimilarUpdates(write.Command, write.Body.ToReview(), cancellation)
+        );
 
     private static async Task<ApiResult<UpdateResponse>> AnswerInvitation(
         UpdateId id,

@@ -136,7 +136,11 @@ internal sealed class HelpWordEndpoints : IEndpoints
             "/v1/help-words",
             () => grains.HelpWords.Get(cancellation),
             () =>
-                grains.HelpWords.ReplaceEntries(write.Command, [.. write.Body.Entries.Select(it => it.ToEntry())], cancellation),
+                grains.HelpWords.ReplaceEntries(
+                    write.Command,
+                    [.. write.Body.Entries.Select(it => it.ToEntry())],
+                    cancellation
+                ),
             HelpWordsResponse.From
         );
 }

@@ -20,7 +20,9 @@ internal sealed class HoursEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/centres").InChapter(CentreEndpoints.Chapter);
-        group.MapMethods("/{id}/hours", Endpoints.GetAndHeadMethods, Get).WithOperation(OpeningHoursOperations.GetHours);
+        group
+            .MapMethods("/{id}/hours", Endpoints.GetAndHeadMethods, Get)
+            .WithOperation(OpeningHoursOperations.GetHours);
         group.MapPut("/{id}/hours", Put).WithOperation(OpeningHoursOperations.PutHours);
         group.MapPatch("/{id}/hours", Patch).WithOperation(OpeningHoursOperations.PatchHours);
         group.MapPost("/{id}/hours/check", ConfirmHoursStillCorrect).WithOperation(OpeningHoursOperations.CheckHours);

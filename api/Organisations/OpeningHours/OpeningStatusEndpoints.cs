@@ -93,7 +93,9 @@ internal sealed record DoorsResponse(
 ) : IPaged;
 
 /// <summary>Which doors to list, and from where to look.</summary>
-internal sealed record OpeningStatusFilter(Selection Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record OpeningStatusFilter(Selection Selection, Page Page)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     /// <summary>More than the country has, because a request without a limit has always returned all.</summary>
     private const int MaxDoors = 2000;
@@ -185,7 +187,9 @@ internal sealed class OpeningStatusEndpoints : IEndpoints
 
         async Task<(OpeningStatusesNearPlace? Near, ImmutableArray<OpeningStatus> Doors)> DoorsAt(DateTimeOffset time)
         {
-            var foundDoors = place is null ? null : await grains.OpeningHoursQueries.ListNearPlace(place, time, cancellation);
+            var foundDoors = place is null
+                ? null
+                : await grains.OpeningHoursQueries.ListNearPlace(place, time, cancellation);
             return (foundDoors, foundDoors?.Doors ?? await grains.OpeningHoursQueries.ListStatuses(time, cancellation));
         }
     }

@@ -37,7 +37,12 @@ internal sealed class ExportEndpoints : IEndpoints
     {
         var epoch = await grains.Installation.GetEpoch(cancellation);
         var foundPlace = page.After is null
-            ? new ExportPlace(epoch, await grains.ChangeQueries.GetLastPosition(cancellation), ExportedKind.All[0].Type, "")
+            ? new ExportPlace(
+                epoch,
+                await grains.ChangeQueries.GetLastPosition(cancellation),
+                ExportedKind.All[0].Type,
+                ""
+            )
             : ExportPlace.Parse(page.After);
         if (foundPlace is not { } place || ExportedKind.Find(place.Type) is not { } kind)
         {

@@ -25,7 +25,13 @@ internal sealed class SearchEndpoints : IEndpoints
         CancellationToken cancellation
     ) =>
         filter.Page.ToListResponse(
-            await grains.SearchQueries.ListMatches(caller, filter.Selection, filter.After, filter.Page.Fetch, cancellation),
+            await grains.SearchQueries.ListMatches(
+                caller,
+                filter.Selection,
+                filter.After,
+                filter.Page.Fetch,
+                cancellation
+            ),
             SearchFilter.CursorKeyOf,
             FoundThingResponse.From
         );

@@ -57,7 +57,12 @@ internal sealed partial class OpeningHoursCopyKeeper(
             new SiteContext(SiteWords.Bokmal, PublicOrigin: "", PathWithoutLanguage: "/", answer.Asked),
             cancellation
         );
-        return new(names, await grains.OpeningHoursQueries.GetForecast(answer.Asked, cancellation), answer.Change, answer.Asked);
+        return new(
+            names,
+            await grains.OpeningHoursQueries.GetForecast(answer.Asked, cancellation),
+            answer.Change,
+            answer.Asked
+        );
     }
 
     [LoggerMessage(

@@ -308,14 +308,24 @@ public interface IAgendaQueries : IGrainWithStringKey
     /// Returns the public occurrences of a selection after a cursor, earliest first, at most <paramref name="limit"/>.
     /// </summary>
     [Alias("read")]
-    Task<AgendaPage> ListOccurrences(AgendaSelection selection, AgendaCursor? after, int limit, CancellationToken cancellation);
+    Task<AgendaPage> ListOccurrences(
+        AgendaSelection selection,
+        AgendaCursor? after,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Returns the activities that were held, each once, latest first. Of the selection, only its centres and its venue
     /// count.
     /// </summary>
     [Alias("held")]
-    Task<AgendaPage> ListHeldActivities(AgendaSelection selection, AgendaCursor? before, int limit, CancellationToken cancellation);
+    Task<AgendaPage> ListHeldActivities(
+        AgendaSelection selection,
+        AgendaCursor? before,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Returns what is listed in a centre's house during some days, whoever organises it, earliest first. What is
@@ -344,11 +354,17 @@ public interface IAgendaQueries : IGrainWithStringKey
 
     /// <summary>Returns what <see cref="ListActivityOccurrences"/> does, followed by the activity's former days.</summary>
     [Alias("calendar-of-activity")]
-    Task<Outcome<ImmutableArray<Occurrence>>> ListActivityCalendarOccurrences(ActivityId id, CancellationToken cancellation);
+    Task<Outcome<ImmutableArray<Occurrence>>> ListActivityCalendarOccurrences(
+        ActivityId id,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the days of these activities about which people should ring first.</summary>
     [Alias("in-doubt")]
-    Task<ImmutableArray<Occurrence>> ListUncertainOccurrences(ImmutableArray<ActivityView> activities, CancellationToken cancellation);
+    Task<ImmutableArray<Occurrence>> ListUncertainOccurrences(
+        ImmutableArray<ActivityView> activities,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns a centre's offerings for calendars, without those that nobody has confirmed lately.</summary>
     [Alias("calendar")]
@@ -370,5 +386,9 @@ public interface IAgendaQueries : IGrainWithStringKey
     /// Returns whom a change would touch, earliest activity first. Empty for others than the centre's editors.
     /// </summary>
     [Alias("affected-by")]
-    Task<ImmutableArray<AffectedActivity>> PreviewAffectedActivities(Caller by, PlannedChange planned, CancellationToken cancellation);
+    Task<ImmutableArray<AffectedActivity>> PreviewAffectedActivities(
+        Caller by,
+        PlannedChange planned,
+        CancellationToken cancellation
+    );
 }

@@ -70,7 +70,11 @@ public interface IEvaluationGrain : IHasDeadlines
     /// As <see cref="CreateCodes"/>, and opens the usual evaluation in the same transaction if there is none.
     /// </summary>
     [Alias("hand-out-codes")]
-    Task<Outcome<ImmutableArray<string>>> OpenAndCreateCodes(Command command, int count, CancellationToken cancellation);
+    Task<Outcome<ImmutableArray<string>>> OpenAndCreateCodes(
+        Command command,
+        int count,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Called by the activity for <see cref="ActivityCompletion.AsksParticipants"/>, with what its owner sees.

@@ -32,7 +32,12 @@ public sealed partial record SiteQuestion(
 /// <param name="TextWithoutPlace">The question as it was typed, without the words that name the place.</param>
 /// <param name="IsRewritten">True if a literal search would be another search.</param>
 [GenerateSerializer, Immutable, Alias("site-answer")]
-public sealed partial record SiteAnswer(string Words, OpeningStatusesNearPlace? Place, string TextWithoutPlace, bool IsRewritten)
+public sealed partial record SiteAnswer(
+    string Words,
+    OpeningStatusesNearPlace? Place,
+    string TextWithoutPlace,
+    bool IsRewritten
+)
 {
     /// <summary>The offerings, activities and centres that have the words or meet the needs, by their fit.</summary>
     [Id(0)]

@@ -54,7 +54,11 @@ public interface IConsultationQueries : IGrainWithStringKey
     /// Finds a page also by another copy of its URL.
     /// </summary>
     [Alias("same")]
-    Task<ImmutableArray<ConsultationView>> ListDuplicates(string? url, string? reference, CancellationToken cancellation);
+    Task<ImmutableArray<ConsultationView>> ListDuplicates(
+        string? url,
+        string? reference,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Returns the selected consultations that are not closed, earliest deadline first. Public, so without op-eds.

@@ -61,7 +61,10 @@ public interface INotificationSettings : IGrainWithStringKey
     /// staff.
     /// </summary>
     [Alias("unheard")]
-    Task<ImmutableArray<ActivityId>> ListActivitiesWithFailedMail(OrganisationId organiser, CancellationToken cancellation);
+    Task<ImmutableArray<ActivityId>> ListActivitiesWithFailedMail(
+        OrganisationId organiser,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns an organisation's leaders who get its tasks by e-mail. For its staff.</summary>
     [Alias("list-leaders-with-mail")]

@@ -167,7 +167,12 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
                 }
 
                 hash.AppendData(buffer, 0, count);
-                await grains.FileQueries.WriteUploadPart(parts, number, ImmutableArray.Create(buffer, 0, count), cancellation);
+                await grains.FileQueries.WriteUploadPart(
+                    parts,
+                    number,
+                    ImmutableArray.Create(buffer, 0, count),
+                    cancellation
+                );
                 if (count < FileParts.Size)
                 {
                     return (length, Convert.ToHexStringLower(hash.GetHashAndReset()), null);

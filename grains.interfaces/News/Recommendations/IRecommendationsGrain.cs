@@ -28,11 +28,19 @@ public interface IRecommendationsGrain : IGrainWithStringKey
     /// Corrects one recommendation or, without a number, adds it at the end. The others stay as they are.
     /// </summary>
     [Alias("put")]
-    Task<Outcome<RecommendationsView>> SaveRecommendation(Command command, WrittenRecommendation item, CancellationToken cancellation);
+    Task<Outcome<RecommendationsView>> SaveRecommendation(
+        Command command,
+        WrittenRecommendation item,
+        CancellationToken cancellation
+    );
 
     /// <summary>Removes one recommendation that has no answer. Idempotent.</summary>
     [Alias("remove")]
-    Task<Outcome<RecommendationsView>> RemoveRecommendation(Command command, int number, CancellationToken cancellation);
+    Task<Outcome<RecommendationsView>> RemoveRecommendation(
+        Command command,
+        int number,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Records what the service answers. For its editors; for editors of the update's owner, if nobody at the service

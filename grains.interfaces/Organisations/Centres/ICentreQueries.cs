@@ -51,11 +51,17 @@ public interface ICentreQueries : IGrainWithStringKey
 
     /// <summary>Returns those of the given ids that are not centres.</summary>
     [Alias("missing")]
-    Task<ImmutableArray<OrganisationId>> ListUnknownIds(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
+    Task<ImmutableArray<OrganisationId>> ListUnknownIds(
+        ImmutableArray<OrganisationId> ids,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns those of the given organisations that are closed centres.</summary>
     [Alias("closed")]
-    Task<ImmutableArray<OrganisationId>> ListClosedIds(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
+    Task<ImmutableArray<OrganisationId>> ListClosedIds(
+        ImmutableArray<OrganisationId> ids,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Returns a centre's notifications, oldest first, after a cursor, at most <paramref name="limit"/>. For its staff.

@@ -15,7 +15,11 @@ public interface IKeyQueries : IGrainWithStringKey
     /// its leaders.
     /// </summary>
     [Alias("of-programs")]
-    Task<ImmutableArray<KeyView>> ListProgramKeys(Caller by, OrganisationId organisation, CancellationToken cancellation);
+    Task<ImmutableArray<KeyView>> ListProgramKeys(
+        Caller by,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the valid API keys that former leaders made, and that nobody has replaced yet.</summary>
     [Alias("of-former-leaders")]

@@ -14,5 +14,8 @@ public interface IMemberQueries : IGrainWithStringKey
 
     /// <summary>Returns those of the given ids that belong to neither a member nor a centre.</summary>
     [Alias("missing")]
-    Task<ImmutableArray<OrganisationId>> ListUnknownIds(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
+    Task<ImmutableArray<OrganisationId>> ListUnknownIds(
+        ImmutableArray<OrganisationId> ids,
+        CancellationToken cancellation
+    );
 }

@@ -69,7 +69,10 @@ public interface INetworkQueries : IGrainWithStringKey
 
     /// <summary>Returns an organisation's memberships in every state, by network id.</summary>
     [Alias("memberships-of")]
-    Task<ImmutableArray<MembershipView>> ListMembershipsOfOrganisation(OrganisationId organisation, CancellationToken cancellation);
+    Task<ImmutableArray<MembershipView>> ListMembershipsOfOrganisation(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the networks in which an organisation may begin a new item.</summary>
     [Alias("open-to")]

@@ -45,7 +45,11 @@ public interface IHoursGrain : IHasDeadlines
     /// Idempotent.
     /// </summary>
     [Alias("settle-contact")]
-    Task<Outcome<CentreView>> ResolveContactConflict(Command command, ContactChange right, CancellationToken cancellation);
+    Task<Outcome<CentreView>> ResolveContactConflict(
+        Command command,
+        ContactChange right,
+        CancellationToken cancellation
+    );
 
     /// <summary>Called by the centre after its telephone number or address has changed. Safe to repeat.</summary>
     [Alias("follow-contact")]

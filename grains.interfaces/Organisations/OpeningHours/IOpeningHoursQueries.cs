@@ -30,7 +30,11 @@ public interface IOpeningHoursQueries : IGrainWithStringKey
 
     /// <summary>What a centre's page says about visits; null for an unknown centre.</summary>
     [Alias("of")]
-    Task<CentreVisitingDetails?> GetVisitingDetails(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation);
+    Task<CentreVisitingDetails?> GetVisitingDetails(
+        OrganisationId centre,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    );
 
     /// <summary>A centre's hours on some days, at most 367; empty if it has no hours or takes no visits.</summary>
     [Alias("days")]

@@ -26,7 +26,11 @@ public interface IPersonGrain : IGrainWithStringKey
     /// registered. Only for operators if the person has a role elsewhere, too.
     /// </summary>
     [Alias("correct")]
-    Task<Outcome<PersonView>> CorrectDetails(Command command, PersonCorrection correction, CancellationToken cancellation);
+    Task<Outcome<PersonView>> CorrectDetails(
+        Command command,
+        PersonCorrection correction,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Grants the person a role in an organisation. For operators, and for leaders whose organisation registered the

@@ -23,5 +23,10 @@ public interface IAuditQueries : IGrainWithStringKey
     /// verification of the whole journal detects a truncated stream.
     /// </summary>
     [Alias("verify"), ResponseTimeout("00:00:30")]
-    Task<Outcome<VerifiedSlice>> VerifyJournal(Caller by, string? stream, string? place, CancellationToken cancellation);
+    Task<Outcome<VerifiedSlice>> VerifyJournal(
+        Caller by,
+        string? stream,
+        string? place,
+        CancellationToken cancellation
+    );
 }

@@ -73,5 +73,10 @@ public interface IUnsavedTexts : IGrainWithStringKey
 
     /// <summary>Brings a text back from the bin, and returns it; null if it is gone.</summary>
     [Alias("restore")]
-    Task<UnsavedText?> RestoreText(Caller by, OrganisationId? organisation, TypedForm of, CancellationToken cancellation);
+    Task<UnsavedText?> RestoreText(
+        Caller by,
+        OrganisationId? organisation,
+        TypedForm of,
+        CancellationToken cancellation
+    );
 }

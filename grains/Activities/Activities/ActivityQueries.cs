@@ -26,8 +26,10 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
         return await readModel.Query(query.SelectStatement, row => ReadView(row, by), cancellation);
     }
 
-    public Task<ImmutableArray<AttendanceCount>> ListAttendanceCounts(AttendanceFilter filter, CancellationToken cancellation) =>
-        readModel.Query(new AttendanceQuery(filter).CountStatement, AttendanceQuery.ReadCount, cancellation);
+    public Task<ImmutableArray<AttendanceCount>> ListAttendanceCounts(
+        AttendanceFilter filter,
+        CancellationToken cancellation
+    ) => readModel.Query(new AttendanceQuery(filter).CountStatement, AttendanceQuery.ReadCount, cancellation);
 
     public static ActivityView ReadView(IRow row, Caller by)
     {

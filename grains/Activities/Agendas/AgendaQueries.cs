@@ -54,7 +54,10 @@ internal sealed class AgendaQueries(
         return await rows.WithCurrentSeats([.. occurrences], cancellation);
     }
 
-    public async Task<Outcome<ImmutableArray<Occurrence>>> ListActivityOccurrences(ActivityId id, CancellationToken cancellation) =>
+    public async Task<Outcome<ImmutableArray<Occurrence>>> ListActivityOccurrences(
+        ActivityId id,
+        CancellationToken cancellation
+    ) =>
         await (await GrainFactory.Activity(id).Get(Caller.Public, cancellation)).Then(async it =>
             ActivityOccurrences
                 .Of((await copy.CurrentDirectory(cancellation)).ResolvePlace(it), clock.GetUtcNow())
@@ -101,7 +104,10 @@ internal sealed class AgendaQueries(
         return [.. expected.SelectMany(it => ActivityOccurrences.DaysInDoubt(sources.ResolvePlace(it), now))];
     }
 
-    public async Task<ImmutableArray<OfferingCalendar>> GetOfferingCalendar(OrganisationId centre, CancellationToken cancellation)
+    public async Task<ImmutableArray<OfferingCalendar>> GetOfferingCalendar(
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         var sources = await copy.CurrentDirectory(cancellation);
         var now = clock.GetUtcNow();

@@ -21,7 +21,10 @@ internal enum HostChange
 /// </summary>
 /// <param name="Unanswered">Those that were notified, and have not answered.</param>
 /// <param name="Declined">Those that have said no. That lasts until they agree, whatever the owner edits.</param>
-internal sealed record PartnerConsents(ImmutableArray<OrganisationId> Unanswered, ImmutableArray<OrganisationId> Declined)
+internal sealed record PartnerConsents(
+    ImmutableArray<OrganisationId> Unanswered,
+    ImmutableArray<OrganisationId> Declined
+)
 {
     public const string Table = "mention";
     public const string HostRole = "host";

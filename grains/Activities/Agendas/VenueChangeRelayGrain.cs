@@ -20,9 +20,11 @@ namespace NetworkBackend.Agendas;
 /// without a notification.</para>
 /// </remarks>
 [GrainType("house-watch"), Reentrant]
-internal sealed partial class VenueChangeRelayGrain(WatchedRows rows, TimeProvider clock, ILogger<VenueChangeRelayGrain> log)
-    : PollingGrain(clock),
-        IVenueChangeRelayGrain
+internal sealed partial class VenueChangeRelayGrain(
+    WatchedRows rows,
+    TimeProvider clock,
+    ILogger<VenueChangeRelayGrain> log
+) : PollingGrain(clock), IVenueChangeRelayGrain
 {
     private const int AtOnce = 500;
 

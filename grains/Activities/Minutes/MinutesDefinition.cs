@@ -36,9 +36,7 @@ internal sealed class MinutesDefinition : IAggregateDefinition<ActivityMinutes, 
     /// <summary>
     /// If a current text is among them, because its correction came after the backup, the reason takes its place.
     /// </summary>
-    public IEnumerable<MinutesEvent> RepeatedErasureEvents(
-        RepeatedErasure<ActivityMinutes, MinutesEvent> erased
-    )
+    public IEnumerable<MinutesEvent> RepeatedErasureEvents(RepeatedErasure<ActivityMinutes, MinutesEvent> erased)
     {
         var written = erased
             .History.Select(it => it.Change)
@@ -71,9 +69,7 @@ internal sealed class MinutesDefinition : IAggregateDefinition<ActivityMinutes, 
     }
 
     /// <summary>Empty, because the author's organisation always finds its own changes.</summary>
-    public IEnumerable<OrganisationId> AffectedOrganisations(
-        AppliedEvent<ActivityMinutes, MinutesEvent> applied
-    ) => [];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<ActivityMinutes, MinutesEvent> applied) => [];
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<ActivityMinutes, MinutesEvent> applied)
     {

@@ -37,8 +37,7 @@ internal sealed record MinutesPart(
     public PartSummary Summary => new(Id, Title, Version, Hash, Bytes, At);
 
     /// <summary>The version with its title, which the stored text has unless the event is older.</summary>
-    public MinutesPart WithTitleIfMissing(string? title) =>
-        Title.Length > 0 ? this : this with { Title = title ?? "" };
+    public MinutesPart WithTitleIfMissing(string? title) => Title.Length > 0 ? this : this with { Title = title ?? "" };
 
     /// <summary>The next version, with a title that names nobody and a text that is stored already.</summary>
     public MinutesPart NextVersionWith(string title, StoredText text, DateTimeOffset at) =>

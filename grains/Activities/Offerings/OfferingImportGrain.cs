@@ -61,7 +61,9 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
         Reconciliation fromList = new(CentreId, ProgrammeSender.List);
         return ForEachInBatches(list, entry =>
             entry.Group is { } group
-                ? GrainFactory.Offering(new OfferingId(entry.Id)).PreviewReconciliation(by, fromList, group, cancellation)
+                ? GrainFactory
+                    .Offering(new OfferingId(entry.Id))
+                    .PreviewReconciliation(by, fromList, group, cancellation)
                 : GrainFactory
                     .Activity(new ActivityId(entry.Id))
                     .PreviewReconciliation(by, fromList, entry.Activity!, cancellation)

@@ -41,7 +41,8 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
                 context.Now
             ),
             Ended => state.ChangeState(Caller.System, OfferingState.Ended, context.Now),
-            PartnerConsents.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
+            PartnerConsents.Step
+                when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
                 new OfferingHostAnswered(new OrganisationId(removal.AffectedIdsOrDates), Agrees: false, context.Now),
             Paused => state.ChangeState(Caller.System, OfferingState.Paused, context.Now),
             MembersOnly => Write(facts with { MembersOf = [.. removal.SubjectParts.Select(it => new NetworkId(it))] }),

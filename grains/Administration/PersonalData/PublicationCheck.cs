@@ -20,7 +20,10 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
     /// </summary>
     private const int Recent = 100;
 
-    public async Task<ImmutableArray<PublicationFinding>> ListFindings(PublicationTexts texts, CancellationToken cancellation)
+    public async Task<ImmutableArray<PublicationFinding>> ListFindings(
+        PublicationTexts texts,
+        CancellationToken cancellation
+    )
     {
         var secret = HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes($"{texts.Publisher}/publication"));
         var alreadyPublic = texts

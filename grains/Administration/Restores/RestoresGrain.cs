@@ -103,7 +103,8 @@ internal sealed class RestoresGrain(
         {
             if (HiddenPartKey.Parse(detail) is { } part && HiddenNoteId(stream, part) == id)
             {
-                return await Item(stream).RepublishHiddenPart(command, part.Key, part.Version, correctedText, cancellation);
+                return await Item(stream)
+                    .RepublishHiddenPart(command, part.Key, part.Version, correctedText, cancellation);
             }
         }
 
@@ -111,7 +112,11 @@ internal sealed class RestoresGrain(
         return CommonRefusals.StaleVersion(0);
     }
 
-    public async Task<ImmutableArray<RepeatedStep>> ListReplayedSteps(Caller by, string language, CancellationToken cancellation)
+    public async Task<ImmutableArray<RepeatedStep>> ListReplayedSteps(
+        Caller by,
+        string language,
+        CancellationToken cancellation
+    )
     {
         if (!by.IsOperator)
         {

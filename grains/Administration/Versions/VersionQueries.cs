@@ -22,13 +22,14 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         CancellationToken cancellation
     ) =>
         Task.FromResult(
-            SectionHistory.DifferencePartsOf(
-                ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts()
-            )
+            SectionHistory.DifferencePartsOf(ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts())
         );
 
-    public Task<ImmutableArray<DifferenceRun>> ListDifferences(string before, string after, CancellationToken cancellation) =>
-        Task.FromResult(Difference.RunsBetween(before, after));
+    public Task<ImmutableArray<DifferenceRun>> ListDifferences(
+        string before,
+        string after,
+        CancellationToken cancellation
+    ) => Task.FromResult(Difference.RunsBetween(before, after));
 
     public async Task<Authorship?> GetLastAuthor(Caller by, string concept, string id, CancellationToken cancellation)
     {

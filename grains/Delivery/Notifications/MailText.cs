@@ -178,8 +178,11 @@ internal sealed class MailText(
                 "Les kva dei skreiv:",
                 "Read what they wrote:"
             ],
-            { Type: not (TaskTypes.Parties or TaskTypes.RingFirst) } when task.TellsOf(TaskEventKind.Declined) =>
-                _say["Se svaret her:", "Sjå svaret her:", "View their reply:"],
+            { Type: not (TaskTypes.Parties or TaskTypes.RingFirst) } when task.TellsOf(TaskEventKind.Declined) => _say[
+                "Se svaret her:",
+                "Sjå svaret her:",
+                "View their reply:"
+            ],
             { Type: TaskTypes.Answered } => _say[
                 "Se om de står bak nyhetssaken deres:",
                 "Sjå om dei står bak nyheitssaka dykkar:",

@@ -108,8 +108,7 @@ internal sealed record MailedTasks(string KnownTaskKeys, bool IsPublicAddress)
             _ => task.Name,
         };
 
-    private static string KeyOf(StaffTask task, TaskEvent taskEvent) =>
-        (task with { Change = taskEvent.Number }).Name;
+    private static string KeyOf(StaffTask task, TaskEvent taskEvent) => (task with { Change = taskEvent.Number }).Name;
 
     private static string DraftKeyOf(StaffTask task) => $"{TaskTypes.Reading} {task.Consultation}";
 

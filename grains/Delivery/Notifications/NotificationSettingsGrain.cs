@@ -86,7 +86,11 @@ internal sealed class NotificationSettingsGrain(
         await store.Write([create, everywhere], clock.Now(), cancellation);
     }
 
-    public async Task<MailChoice> GetMailPreferences(Caller by, OrganisationId organisation, CancellationToken cancellation)
+    public async Task<MailChoice> GetMailPreferences(
+        Caller by,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         MailChoice none = new(MailPace.Never, null, "", mailSender.IsConfigured);
         if (by.Person is not { } person)
@@ -129,7 +133,13 @@ internal sealed class NotificationSettingsGrain(
             return NotificationRefusals.NoAddress;
         }
 
-        var waiting = await GrainFactory.StaffTaskQueries.List(by, organisation, null, TaskMailer.MaxTasks, cancellation);
+        var waiting = await GrainFactory.StaffTaskQueries.List(
+            by,
+            organisation,
+            null,
+            TaskMailer.MaxTasks,
+            cancellation
+        );
         var pace = MailFrequencyNames.NameOf(choice.Pace);
         MailedTasks nothing = new(KnownTaskKeys: "", IsPublicAddress: false);
         var told = nothing.WithTasksMarkedAsMailed(waiting.Succeeded ? waiting.Value : []).KnownTaskKeys;
@@ -164,8 +174,10 @@ internal sealed class NotificationSettingsGrain(
         ];
     }
 
-    public Task<ImmutableArray<ActivityId>> ListActivitiesWithFailedMail(OrganisationId organiser, CancellationToken cancellation) =>
-        mails.ActivitiesWithUndeliveredMail(organiser, cancellation);
+    public Task<ImmutableArray<ActivityId>> ListActivitiesWithFailedMail(
+        OrganisationId organiser,
+        CancellationToken cancellation
+    ) => mails.ActivitiesWithUndeliveredMail(organiser, cancellation);
 
     public async Task<ImmutableArray<PersonId>> ListLeadersWithMail(
         Caller by,

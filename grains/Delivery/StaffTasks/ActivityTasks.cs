@@ -117,11 +117,7 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
             taskEvent.Kind is TaskEventKind.Declined or TaskEventKind.Cancelled;
     }
 
-    private async Task<StaffTask[]> RemovalNotices(
-        Caller staff,
-        OrganisationId centre,
-        CancellationToken cancellation
-    )
+    private async Task<StaffTask[]> RemovalNotices(Caller staff, OrganisationId centre, CancellationToken cancellation)
     {
         var removals = await readModel.Query(
             $"""
@@ -239,7 +235,10 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
                 continue;
             }
 
-            var undelivered = await grains.NotificationSettings.ListUndeliveredMail([.. offered.Select(it => it.Id)], cancellation);
+            var undelivered = await grains.NotificationSettings.ListUndeliveredMail(
+                [.. offered.Select(it => it.Id)],
+                cancellation
+            );
             var withMailTrouble = undelivered.Select(it => it.Registration).ToHashSet();
             var toCall = offered
                 .Where(it => !it.IsFromBefore)

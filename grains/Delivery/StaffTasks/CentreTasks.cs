@@ -78,10 +78,7 @@ internal sealed class CentreTasks(
                 : null;
     }
 
-    private async Task<IEnumerable<StaffTask>> CentreProfileTasks(
-        OrganisationId centre,
-        CancellationToken cancellation
-    )
+    private async Task<IEnumerable<StaffTask>> CentreProfileTasks(OrganisationId centre, CancellationToken cancellation)
     {
         var found = await grains.Centre(centre).Get(cancellation);
         if (found.Value is not { Closing: null } view)

@@ -14,11 +14,7 @@ internal sealed class ParticipantTasks(
     TimeProvider clock
 ) : ISingleton
 {
-    public async Task<IEnumerable<StaffTask>> ListFor(
-        Caller by,
-        OrganisationId centre,
-        CancellationToken cancellation
-    )
+    public async Task<IEnumerable<StaffTask>> ListFor(Caller by, OrganisationId centre, CancellationToken cancellation)
     {
         Caller editor = new(Person: null, centre, Role.Editor, Scopes: [], Key: null);
         List<StaffTask> tasks = [];

@@ -23,7 +23,11 @@ internal enum IntentVerification
 /// <param name="IsDelivered">True if the subscriber accepted it.</param>
 /// <param name="IsGone">True if the subscription has ended (410 Gone).</param>
 /// <param name="RetryAfter">The subscriber's <c>Retry-After</c>; null if it sent none.</param>
-internal readonly record struct WebSubDeliveryResult(bool IsDelivered, bool IsGone = false, TimeSpan? RetryAfter = null);
+internal readonly record struct WebSubDeliveryResult(
+    bool IsDelivered,
+    bool IsGone = false,
+    TimeSpan? RetryAfter = null
+);
 
 /// <summary>
 /// Calls WebSub subscribers. Anybody can name a callback URL, so it connects only to public addresses, follows no

@@ -112,8 +112,12 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         return parts is [var part] ? ImmutableArray.Create(part) : [];
     }
 
-    public Task WriteUploadPart(FileParts to, int number, ImmutableArray<byte> content, CancellationToken cancellation) =>
-        store.Write([FileTables.StorePartStatement(to, number, content.AsSpan())], clock.Now(), cancellation);
+    public Task WriteUploadPart(
+        FileParts to,
+        int number,
+        ImmutableArray<byte> content,
+        CancellationToken cancellation
+    ) => store.Write([FileTables.StorePartStatement(to, number, content.AsSpan())], clock.Now(), cancellation);
 
     public Task<ImmutableArray<byte>> GetUploadPart(FileParts parts, int number, CancellationToken cancellation) =>
         FileTables.ReadPart(large, parts, number, cancellation);

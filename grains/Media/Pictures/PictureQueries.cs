@@ -7,7 +7,10 @@ namespace NetworkBackend.Pictures;
 [GrainType("picture-queries"), StatelessWorker, Reentrant]
 internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : Grain, IPictureQueries
 {
-    public async Task<ImmutableArray<ShownPicture>> ListByIds(ImmutableArray<PictureId> ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<ShownPicture>> ListByIds(
+        ImmutableArray<PictureId> ids,
+        CancellationToken cancellation
+    )
     {
         if (ids.IsEmpty)
         {

@@ -31,8 +31,12 @@ internal sealed class FeedQueries(
         return new([.. rows.Select(it => it.Entry)], next, version, Pinned: []);
     }
 
-    public Task<ImmutableArray<FeedEntry>> ListEntries(FeedId feed, long before, int limit, CancellationToken cancellation) =>
-        entries.ListOlderEntries(feed, before, limit, cancellation);
+    public Task<ImmutableArray<FeedEntry>> ListEntries(
+        FeedId feed,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    ) => entries.ListOlderEntries(feed, before, limit, cancellation);
 
     public async Task<SelectedEntries> ListBySelection(
         FeedId feed,
@@ -127,7 +131,8 @@ internal sealed class FeedQueries(
             ({ } network, _) => by.MayReadUpdates()
                 && await NetworkExists(network, cancellation)
                 && (by.IsOperator || await IsMember(by, network, cancellation)),
-            (_, ["centres", var centre]) => await GrainFactory.CentreQueries.ListUnknownIds([new(centre)], cancellation) is [],
+            (_, ["centres", var centre]) => await GrainFactory.CentreQueries.ListUnknownIds([new(centre)], cancellation)
+                is [],
             (_, ["members", var member]) => !(await GrainFactory.MembersAmong([new(member)], cancellation)).IsEmpty,
             (_, ["networks", var network]) => await NetworkExists(new NetworkId(network), cancellation),
             (_, ["topics", var topic]) => RecoveryTopic.Keys.Contains(topic),

@@ -37,8 +37,9 @@ internal sealed class NewsImportDefinition : IAggregateDefinition<CentreNewsImpo
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<CentreNewsImports, NewsImportEvent> applied) =>
-        [new(applied.Id)];
+    public IEnumerable<OrganisationId> AffectedOrganisations(
+        AppliedEvent<CentreNewsImports, NewsImportEvent> applied
+    ) => [new(applied.Id)];
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<CentreNewsImports, NewsImportEvent> applied) =>
         applied.Change switch

@@ -80,7 +80,12 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
         ];
     }
 
-    public async Task<string?> GetRedirectTarget(string address, string host, bool isOnlyOfHost, CancellationToken cancellation)
+    public async Task<string?> GetRedirectTarget(
+        string address,
+        string host,
+        bool isOnlyOfHost,
+        CancellationToken cancellation
+    )
     {
         var redirects = await readModel.Query(
             Statements.WithInList(

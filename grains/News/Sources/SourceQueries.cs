@@ -46,7 +46,11 @@ internal sealed class SourceQueries(IReadModel readModel, ImportedPosts posts, F
             : [];
     }
 
-    public async Task<Outcome<FoundFeed>> GetDiscoveredFeed(Caller by, FeedSearch search, CancellationToken cancellation)
+    public async Task<Outcome<FoundFeed>> GetDiscoveredFeed(
+        Caller by,
+        FeedSearch search,
+        CancellationToken cancellation
+    )
     {
         var address = TypedLinks.RemoveReaders(search.Address);
         var refusal = by.MayEditFor(search.Centre) ? Source.CheckAddress(address) : SourceRefusals.NotYours;

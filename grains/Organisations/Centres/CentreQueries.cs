@@ -67,7 +67,10 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
         return !coming.IsEmpty;
     }
 
-    public Task<ImmutableArray<ActivityId>> ListUpcomingActivities(OrganisationId centre, CancellationToken cancellation) =>
+    public Task<ImmutableArray<ActivityId>> ListUpcomingActivities(
+        OrganisationId centre,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"""
             SELECT id FROM activity_row WHERE id IN (

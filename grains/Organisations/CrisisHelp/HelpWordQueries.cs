@@ -6,7 +6,11 @@ namespace NetworkBackend.CrisisHelp;
 [GrainType("help-word-queries"), StatelessWorker, Reentrant]
 internal sealed class HelpWordQueries : Grain, IHelpWordQueries
 {
-    public async Task<ImmutableArray<FoundHelp>> ListMatches(string typed, string language, CancellationToken cancellation)
+    public async Task<ImmutableArray<FoundHelp>> ListMatches(
+        string typed,
+        string language,
+        CancellationToken cancellation
+    )
     {
         var entries = (await GrainFactory.HelpWords.Get(cancellation)).Value?.Entries ?? DefaultHelpWords.All;
         List<FoundHelp> help = [];

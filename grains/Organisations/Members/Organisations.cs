@@ -24,7 +24,9 @@ internal static class Organisations
         CancellationToken cancellation
     )
     {
-        var notCentres = ids.IsEmpty ? [] : await grains.CentreQueries.ListUnknownIds([.. ids.Distinct()], cancellation);
+        var notCentres = ids.IsEmpty
+            ? []
+            : await grains.CentreQueries.ListUnknownIds([.. ids.Distinct()], cancellation);
         return notCentres.IsEmpty
             ? []
             : notCentres.RemoveRange(await grains.MemberQueries.ListUnknownIds(notCentres, cancellation));

@@ -99,7 +99,10 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         return new(CountsBy("kind"), CountsBy("role"), number, first, last);
     }
 
-    public async Task<ImmutableArray<NetworkId>> ListUnknownIds(ImmutableArray<NetworkId> ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<NetworkId>> ListUnknownIds(
+        ImmutableArray<NetworkId> ids,
+        CancellationToken cancellation
+    )
     {
         var known = await readModel.Query(
             Statements.WithInList("SELECT id FROM network_row WHERE id IN", ids.Select(it => it.Value)),
@@ -140,7 +143,11 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         CancellationToken cancellation
     ) => !(await ActiveRolesAmong(ids, organisation, cancellation)).IsEmpty;
 
-    public async Task<bool> IsCoordinator(NetworkId network, OrganisationId organisation, CancellationToken cancellation)
+    public async Task<bool> IsCoordinator(
+        NetworkId network,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         var coordinators = await readModel.Query(
             $"""
@@ -166,11 +173,15 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             cancellation
         );
 
-    public Task<ImmutableArray<NetworkId>> ListOpenForNewItems(OrganisationId organisation, CancellationToken cancellation) =>
-        NetworksAllowingPosts(organisation, isNews: false, cancellation);
+    public Task<ImmutableArray<NetworkId>> ListOpenForNewItems(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) => NetworksAllowingPosts(organisation, isNews: false, cancellation);
 
-    public Task<ImmutableArray<NetworkId>> ListOpenForNews(OrganisationId organisation, CancellationToken cancellation) =>
-        NetworksAllowingPosts(organisation, isNews: true, cancellation);
+    public Task<ImmutableArray<NetworkId>> ListOpenForNews(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) => NetworksAllowingPosts(organisation, isNews: true, cancellation);
 
     public async Task<ImmutableArray<Participant>> ListRecordedParticipants(
         NetworkId network,
@@ -181,7 +192,10 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         return [.. invited.Where(it => it.Membership.HasRecordedYes).Select(it => it.Participant)];
     }
 
-    public async Task<ImmutableArray<OrganisationId>> ListRecordableInvitees(NetworkId network, CancellationToken cancellation)
+    public async Task<ImmutableArray<OrganisationId>> ListRecordableInvitees(
+        NetworkId network,
+        CancellationToken cancellation
+    )
     {
         var invited = await ListInvited(network, cancellation);
         var unanswered = invited
@@ -190,7 +204,9 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             )
             .Select(it => it.Participant.Organisation)
             .ToImmutableArray();
-        return unanswered.IsEmpty ? [] : await GrainFactory.UpdateQueries.ListCentresWithoutStaff(unanswered, cancellation);
+        return unanswered.IsEmpty
+            ? []
+            : await GrainFactory.UpdateQueries.ListCentresWithoutStaff(unanswered, cancellation);
     }
 
     private Task<ImmutableArray<(Membership Membership, Participant Participant)>> ListInvited(

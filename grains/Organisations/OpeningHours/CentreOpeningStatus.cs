@@ -84,6 +84,9 @@ internal static class CentreOpeningStatus
     private static bool IsMultiDayActivity(WalkInItem item) =>
         item.Activity is not null && item.Ends - item.Starts > TimeSpan.FromDays(1);
 
-    private static DateTimeOffset NextChangeTime(OpeningStatus door, IEnumerable<DateTimeOffset> moments, DateTimeOffset now) =>
-        Oslo.ToLocalTime(moments.Where(it => it > now).Append(door.ChangesAt).Min());
+    private static DateTimeOffset NextChangeTime(
+        OpeningStatus door,
+        IEnumerable<DateTimeOffset> moments,
+        DateTimeOffset now
+    ) => Oslo.ToLocalTime(moments.Where(it => it > now).Append(door.ChangesAt).Min());
 }

@@ -16,11 +16,7 @@ internal static class HoursTasks
     {
         if (hours.Question is { } question)
         {
-            yield return new(
-                TaskTypes.HoursInSeason,
-                NorwegianSeasonTitle(question),
-                NoonOf(question.From.AddDays(-1))
-            )
+            yield return new(TaskTypes.HoursInSeason, NorwegianSeasonTitle(question), NoonOf(question.From.AddDays(-1)))
             {
                 EnglishTitle = EnglishSeasonTitle(question),
             };
@@ -28,11 +24,7 @@ internal static class HoursTasks
 
         if (hours.InProfile is { } other)
         {
-            yield return new(
-                TaskTypes.HoursContact,
-                other.Telephone is null ? "To adresser" : "To telefonnummer",
-                null
-            )
+            yield return new(TaskTypes.HoursContact, other.Telephone is null ? "To adresser" : "To telefonnummer", null)
             {
                 EnglishTitle = other.Telephone is null ? "Two addresses" : "Two phone numbers",
             };

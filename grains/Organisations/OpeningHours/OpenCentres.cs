@@ -141,7 +141,8 @@ internal sealed class OpenCentres
     /// <summary>
     /// All centres by their distance from a place, nearest first. Those of which nobody knows where they are come last.
     /// </summary>
-    public ImmutableArray<OpeningStatus> StatusesByDistanceFrom(Place here) => NearestCentres.SortByDistanceFrom(here, _byState);
+    public ImmutableArray<OpeningStatus> StatusesByDistanceFrom(Place here) =>
+        NearestCentres.SortByDistanceFrom(here, _byState);
 
     /// <summary>
     /// The nearest centre that is open by its hours and has a telephone number; null if there is none.

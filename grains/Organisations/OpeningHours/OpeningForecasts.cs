@@ -23,7 +23,10 @@ internal static class OpeningForecasts
     /// <summary>
     /// An opening status that stays the same is the same object in the next moment, so that it is sent and kept once.
     /// </summary>
-    private static IEnumerable<OpeningStatusesFromMoment> StatusesByMoment(CentreWithHours[] centres, DateTimeOffset now)
+    private static IEnumerable<OpeningStatusesFromMoment> StatusesByMoment(
+        CentreWithHours[] centres,
+        DateTimeOffset now
+    )
     {
         Dictionary<OrganisationId, OpeningStatus> last = [];
         for (var at = now; at < now + reach; )

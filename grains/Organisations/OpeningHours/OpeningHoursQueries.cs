@@ -7,7 +7,9 @@ namespace NetworkBackend.OpeningHours;
 
 /// <summary>Answers which centres are open, and where people can go.</summary>
 [GrainType("door-queries"), StatelessWorker, Reentrant]
-internal sealed class OpeningHoursQueries(IReadModel readModel, ICentreDirectorySource directorySource) : Grain, IOpeningHoursQueries
+internal sealed class OpeningHoursQueries(IReadModel readModel, ICentreDirectorySource directorySource)
+    : Grain,
+        IOpeningHoursQueries
 {
     private const int MaxDays = 367;
 
@@ -27,7 +29,11 @@ internal sealed class OpeningHoursQueries(IReadModel readModel, ICentreDirectory
         CancellationToken cancellation
     ) => [.. (await OpenCentresAt(now, cancellation)).CentresToVisit(preferred).Take(most)];
 
-    public async Task<CentreVisitingDetails?> GetVisitingDetails(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<CentreVisitingDetails?> GetVisitingDetails(
+        OrganisationId centre,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var directory = await directorySource.CurrentDirectory(cancellation);
         var openCentres = directory.OpenCentresAt(now);
@@ -69,7 +75,11 @@ internal sealed class OpeningHoursQueries(IReadModel readModel, ICentreDirectory
         return [.. new Period(from, until).Days.Take(MaxDays).Select(it => OpeningDays.DayForPublic(hours, it))];
     }
 
-    public async Task<OpeningStatusesNearPlace?> ListNearPlace(string place, DateTimeOffset now, CancellationToken cancellation) =>
+    public async Task<OpeningStatusesNearPlace?> ListNearPlace(
+        string place,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         PlaceLocator.FindSoughtPlace(place) is { } sought
             ? sought.ToNearestCentresResult(
                 (await OpenCentresAt(now, cancellation)).StatusesByDistanceFrom(sought.Place)

@@ -8,7 +8,11 @@ namespace NetworkBackend.Persons;
 [GrainType("colleagues"), StatelessWorker, Reentrant]
 internal sealed class ColleaguesGrain(IReadModel readModel, TimeProvider clock) : Grain, IColleaguesGrain
 {
-    public async Task<Outcome<KeyView>> AddColleague(Command command, NewColleague colleague, CancellationToken cancellation)
+    public async Task<Outcome<KeyView>> AddColleague(
+        Command command,
+        NewColleague colleague,
+        CancellationToken cancellation
+    )
     {
         var (organisation, role) = colleague.Authority;
         var person = await GrainFactory

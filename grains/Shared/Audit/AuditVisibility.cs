@@ -32,7 +32,9 @@ internal static class AuditVisibility
             {
                 ResourceWithTexts.Activity => (await grains.Activity(new(id)).Get(by, cancellation)).Refusal,
                 ResourceWithTexts.Consultation => (await grains.Consultation(new(id)).Get(by, cancellation)).Refusal,
-                ResourceWithTexts.Response => (await grains.Consultation(new(id)).GetResponse(by, cancellation)).Refusal,
+                ResourceWithTexts.Response => (
+                    await grains.Consultation(new(id)).GetResponse(by, cancellation)
+                ).Refusal,
                 _ => null,
             };
             if (refusal is not null)

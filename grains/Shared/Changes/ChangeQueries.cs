@@ -39,6 +39,8 @@ internal sealed class ChangeQueries(IReadModel readModel) : Grain, IChangeQuerie
         CancellationToken cancellation
     ) => ListBySelection(new ChangeSelection(seq, types, null, IsCoalesced: false, limit), cancellation);
 
-    public Task<ImmutableArray<ChangeEntry>> ListBySelection(ChangeSelection selection, CancellationToken cancellation) =>
-        ChangeSequence.ReadChanges(readModel, selection, cancellation);
+    public Task<ImmutableArray<ChangeEntry>> ListBySelection(
+        ChangeSelection selection,
+        CancellationToken cancellation
+    ) => ChangeSequence.ReadChanges(readModel, selection, cancellation);
 }

@@ -187,7 +187,10 @@ internal sealed class RemovalLog<TState, TEvent>(
         var emptying = Decision.Of<TEvent>([change, .. concept.RedactionEvents(replaced)]);
         var erasure = replaced.IsEmpty
             ? emptying.Storing(left).DeletingAllExcept([.. left.Select(it => it.Hash)])
-            : emptying.Erasing(replaced) with { EventsWhoseWordsAreKept = [change] };
+            : emptying.Erasing(replaced) with
+            {
+                EventsWhoseWordsAreKept = [change],
+            };
         var task = concept.EmptiedFieldTaskStatement(state, context, fieldKey);
         return WithoutErasureLogging(erasure, journal.Stream).Writing(task);
     }

@@ -81,5 +81,11 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
         return new($"{query} WHERE fields <> '[]' AND ({matches})", [.. patterns]);
     }
 
-    private sealed record UnsavedForm(string Owner, string Form, string Number, string Title, ImmutableArray<TypedField> Fields);
+    private sealed record UnsavedForm(
+        string Owner,
+        string Form,
+        string Number,
+        string Title,
+        ImmutableArray<TypedField> Fields
+    );
 }

@@ -60,7 +60,9 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
 
     private async Task AssertAlive()
     {
-        Assert.Contains(await Grains.OpeningHoursQueries.ListStatuses(_gateway.Loaded, none), it => it.State == DoorState.Open);
+        Assert.Contains(await Grains.OpeningHoursQueries.ListStatuses(_gateway.Loaded, none), it =>
+            it.State == DoorState.Open
+        );
         var today = Oslo.DayOf(_gateway.Loaded);
         foreach (var centre in examples)
         {

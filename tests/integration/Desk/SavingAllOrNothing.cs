@@ -141,7 +141,10 @@ public class SavingAllOrNothing(RunningGateway gateway)
             .Update(new("upd-fromminutes2"))
             .CreateDraftFromMinutes(command.Step("closed"), new(centre), source with { Version = 2 }, text, default);
         Assert.Equal("centre.closed", refused.Refusal?.Code);
-        Assert.Equal("Andre.", (await minutes.GetPart(command.By, source.Part, version: null, default)).Value?.Text.Trim());
+        Assert.Equal(
+            "Andre.",
+            (await minutes.GetPart(command.By, source.Part, version: null, default)).Value?.Text.Trim()
+        );
     }
 
     [Fact]
@@ -272,7 +275,9 @@ public class SavingAllOrNothing(RunningGateway gateway)
         Command command = new(Caller.System, gateway.UniqueName("recommend"), "");
 
         await Task.WhenAll(
-            "abca".Select(it => list.SaveRecommendation(command.Step($"{it}"), new(null, $"Gjør {it}", null, "Kommunen"), default))
+            "abca".Select(it =>
+                list.SaveRecommendation(command.Step($"{it}"), new(null, $"Gjør {it}", null, "Kommunen"), default)
+            )
         );
         var removed = await list.RemoveRecommendation(command.Step("remove"), 2, default);
         var late = await list.SaveRecommendation(command.Step("late"), new(2, "Rettet", null, "Kommunen"), default);

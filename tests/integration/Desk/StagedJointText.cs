@@ -78,7 +78,14 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
             case TextStage.FileFixed:
                 await Reach(TextStage.WithSignature);
                 await Done(
-                    _grain.SubmitResponse(By(lead), Example.Finished with { IsUnsent = Kind != JointTextKind.OpEd }, none)
+                    _grain.SubmitResponse(
+                        By(lead),
+                        Example.Finished with
+                        {
+                            IsUnsent = Kind != JointTextKind.OpEd,
+                        },
+                        none
+                    )
                 );
                 break;
             case TextStage.Submitted:

@@ -107,7 +107,10 @@ public sealed class ClosingANetwork
             ),
             (
                 "apply",
-                Code(await Of("baerum").ApplyForMembership(By(Leader("baerum")), round == "before" ? "member" : "observer", none))
+                Code(
+                    await Of("baerum")
+                        .ApplyForMembership(By(Leader("baerum")), round == "before" ? "member" : "observer", none)
+                )
             ),
             (
                 "list",
@@ -152,7 +155,11 @@ public sealed class ClosingANetwork
                     Code(
                         await silo
                             .Grains.Network(network)
-                            .SaveProfile(By(coordinator), new(NetworkKind.Learning, "R", [], null, new(2026, 1, 1)), none)
+                            .SaveProfile(
+                                By(coordinator),
+                                new(NetworkKind.Learning, "R", [], null, new(2026, 1, 1)),
+                                none
+                            )
                     )
                 )
             );
@@ -175,7 +182,9 @@ public sealed class ClosingANetwork
     }
 
     private static async Task<IReadOnlyList<SyncedMember>> Sync(SiloHost silo, Caller by, params SyncEntry[] entries) =>
-        Done(await silo.Grains.MembershipSync(network, By(by, out var command)).SyncMembers(command, [.. entries], none));
+        Done(
+            await silo.Grains.MembershipSync(network, By(by, out var command)).SyncMembers(command, [.. entries], none)
+        );
 
     private static Command By(Caller by) => new(by, $"command-{Interlocked.Increment(ref commands)}", "");
 

@@ -35,7 +35,13 @@ public sealed class FindingUpdates
         );
 
         var members = (
-            await silo.Grains.NetworkQueries.ListMembershipsOfNetwork(knutepunkt, new(null, null), null, 100, CancellationToken.None)
+            await silo.Grains.NetworkQueries.ListMembershipsOfNetwork(
+                knutepunkt,
+                new(null, null),
+                null,
+                100,
+                CancellationToken.None
+            )
         )
             .Where(it => it.State == MembershipState.Active)
             .Select(it => it.Member)

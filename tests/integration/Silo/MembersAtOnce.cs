@@ -54,9 +54,9 @@ public sealed class MembersAtOnce
 
         Assert.Empty(wrong);
         Assert.True(happened > Steps, $"seed {Seed}: too little happened to show anything");
-        var rows = (await silo.Grains.NetworkQueries.ListMembershipsOfNetwork(network, new(null, null), null, 100, none)).ToDictionary(
-            it => it.Member
-        );
+        var rows = (
+            await silo.Grains.NetworkQueries.ListMembershipsOfNetwork(network, new(null, null), null, 100, none)
+        ).ToDictionary(it => it.Member);
         Assert.All(states, it =>
             Assert.Equal((it.Value.State, it.Value.Role), (rows[it.Key].State, rows[it.Key].Role))
         );

@@ -55,8 +55,9 @@ public sealed class RedactingTexts
         );
         Assert.Equal(unnamed.Title, (await Shown(silo, FeedId.All)).Single().Texts[0].Title);
         Assert.Null((await silo.Get<JournalVerifier>().Verify(CancellationToken.None)).Break);
-        Assert.Contains(await silo.Grains.ChangeQueries.ListPublicAfter(0, ["update.redacted"], 9, CancellationToken.None), it =>
-            it.Id == id.Value && it.Revision == 1 && it.Deleted
+        Assert.Contains(
+            await silo.Grains.ChangeQueries.ListPublicAfter(0, ["update.redacted"], 9, CancellationToken.None),
+            it => it.Id == id.Value && it.Revision == 1 && it.Deleted
         );
 
         Assert.Equal(
@@ -130,7 +131,9 @@ public sealed class RedactingTexts
 
         var redacting = update.RedactRevision(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None);
         await Waiting.Until(async () =>
-            !(await silo.Grains.ChangeQueries.ListPublicAfter(0, ["update.redacted"], 9, CancellationToken.None)).IsEmpty
+            !(
+                await silo.Grains.ChangeQueries.ListPublicAfter(0, ["update.redacted"], 9, CancellationToken.None)
+            ).IsEmpty
         );
 
         Assert.Equal(nynorsk, (await update.Get(Caller.Public, CancellationToken.None)).Value!.Content.Texts.Single());

@@ -52,9 +52,15 @@ public sealed class WhatJoiningReads
             .MembershipSync(network, sync)
             .SyncMembers(sync, [new(new("sagatun"), "coordinator", null)], none)
             .Succeeds();
-        await grains.Membership(network, new("usn")).InviteOrganisation(By(Leader("sagatun"), "invite"), "member", none).Succeeds();
+        await grains
+            .Membership(network, new("usn"))
+            .InviteOrganisation(By(Leader("sagatun"), "invite"), "member", none)
+            .Succeeds();
         await grains.Membership(network, new("usn")).Accept(By(Leader("usn"), "accept"), null, none).Succeeds();
-        await grains.Membership(network, new("a-larm")).ApplyForMembership(By(Leader("a-larm"), "apply"), "member", none).Succeeds();
+        await grains
+            .Membership(network, new("a-larm"))
+            .ApplyForMembership(By(Leader("a-larm"), "apply"), "member", none)
+            .Succeeds();
         await grains.Membership(network, new("a-larm")).Accept(By(Leader("sagatun"), "agree"), null, none).Succeeds();
         Assert.True((await grains.NetworkQueries.ListStandings([network], new("usn"), none))[0].IsMember);
         if (network.Value is "few" or "many")
@@ -62,7 +68,13 @@ public sealed class WhatJoiningReads
             Assert.Equal(
                 5,
                 (
-                    await grains.NetworkQueries.ListMembershipsOfNetwork(network, new(MembershipState.Active, null), "m00002", 5, none)
+                    await grains.NetworkQueries.ListMembershipsOfNetwork(
+                        network,
+                        new(MembershipState.Active, null),
+                        "m00002",
+                        5,
+                        none
+                    )
                 ).Length
             );
             Assert.Equal(5, (await grains.NetworkQueries.ListParticipants(network, "m00002", 5, none)).Length);

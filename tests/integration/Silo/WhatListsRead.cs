@@ -36,7 +36,9 @@ public sealed class WhatListsRead
         await silo.Grains.OpeningHoursQueries.ListStatuses(Noon, none);
 
         Assert.Single(await notes.RecordStatements(() => silo.Grains.OpeningHoursQueries.ListStatuses(Noon, none)));
-        Assert.Single(await notes.RecordStatements(() => silo.Grains.OpeningHoursQueries.ListNearPlace("Elverum", Noon, none)));
+        Assert.Single(
+            await notes.RecordStatements(() => silo.Grains.OpeningHoursQueries.ListNearPlace("Elverum", Noon, none))
+        );
         Assert.Single(
             await notes.RecordStatements(() =>
                 silo.Grains.AgendaQueries.ListOccurrences(new(new(2026, 3, 1), new(2026, 3, 7)), null, PageSize, none)

@@ -99,7 +99,12 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
                 : (
                     await grains
                         .Feed(feed)
-                        .PinEntry(by, update, new(TestClock.Now.AddDays(1 + _random.Next(3)), null), CancellationToken.None)
+                        .PinEntry(
+                            by,
+                            update,
+                            new(TestClock.Now.AddDays(1 + _random.Next(3)), null),
+                            CancellationToken.None
+                        )
                 ).Refusal;
     }
 

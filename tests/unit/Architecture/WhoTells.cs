@@ -11,7 +11,9 @@ public class WhoTells
     public void every_concept_with_an_outbox_has_a_grain_that_can_deliver_the_outbox() =>
         Assert.Empty(
             telling.Except(
-                Concepts.GrainClasses.Where(it => it.IsAssignableTo(typeof(IOutboxOwner))).SelectMany(Concepts.WrittenBy)
+                Concepts
+                    .GrainClasses.Where(it => it.IsAssignableTo(typeof(IOutboxOwner)))
+                    .SelectMany(Concepts.WrittenBy)
             )
         );
 

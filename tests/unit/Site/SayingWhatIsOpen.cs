@@ -165,7 +165,8 @@ public class SayingWhatIsOpen
     private static OpeningDay Closed(int day) => new(new(2026, 12, day), [], "jul");
 
     /// <summary>The time of day stays on one line with its word.</summary>
-    private static string Say(OpeningStatus of) => SiteWords.Bokmal.DescribeOpeningStatus(of, noon).Replace('\u00a0', ' ');
+    private static string Say(OpeningStatus of) =>
+        SiteWords.Bokmal.DescribeOpeningStatus(of, noon).Replace('\u00a0', ' ');
 
     private static DateTimeOffset At(string local) =>
         new(DateTime.Parse(local, CultureInfo.InvariantCulture), TimeSpan.FromHours(1));

@@ -96,7 +96,9 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
 
     private async Task<Outcome<SitePage>> RenderList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        var nearby = query.Place is { } typed ? await grains.OpeningHoursQueries.ListNearPlace(typed, at.Now, cancellation) : null;
+        var nearby = query.Place is { } typed
+            ? await grains.OpeningHoursQueries.ListNearPlace(typed, at.Now, cancellation)
+            : null;
         if (await grains.RedirectIfSeekingHelp(at, query.Place, nearby, cancellation) is { } help)
         {
             return help;

@@ -57,7 +57,9 @@ internal static class CentreJsonLd
     /// <summary>
     /// The hours of one date, so that public holidays are right. A closed day opens and closes at midnight.
     /// </summary>
-    private static IEnumerable<Dictionary<string, string>> HoursSpecificationsFor(NetworkBackend.OpeningHours.OpeningDay day)
+    private static IEnumerable<Dictionary<string, string>> HoursSpecificationsFor(
+        NetworkBackend.OpeningHours.OpeningDay day
+    )
     {
         var date = day.Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         return day.Openings.IsEmpty

@@ -94,7 +94,9 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
 
     private async Task<Outcome<SitePage>> RenderList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        var nearby = query.Place is { } place ? await grains.OpeningHoursQueries.ListNearPlace(place, at.Now, cancellation) : null;
+        var nearby = query.Place is { } place
+            ? await grains.OpeningHoursQueries.ListNearPlace(place, at.Now, cancellation)
+            : null;
         if (await grains.RedirectIfSeekingHelp(at, query.Place, nearby, cancellation) is { } help)
         {
             return help;

@@ -88,7 +88,9 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
 
     private async Task<Outcome<SitePage>> RenderWeek(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        var nearby = query.Place is { } place ? await grains.OpeningHoursQueries.ListNearPlace(place, at.Now, cancellation) : null;
+        var nearby = query.Place is { } place
+            ? await grains.OpeningHoursQueries.ListNearPlace(place, at.Now, cancellation)
+            : null;
         if (await grains.RedirectIfSeekingHelp(at, query.Place, nearby, cancellation) is { } help)
         {
             return help;
@@ -147,10 +149,15 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         if (centres.IsEmpty)
         {
             var near = week.NearPlace?.Doors.Where(it => it.Distance <= PlaceLocator.Reach);
-            centres = [.. (near ?? await grains.OpeningHoursQueries.ListStatuses(now, cancellation)).Select(it => it.Centre)];
+            centres =
+            [
+                .. (near ?? await grains.OpeningHoursQueries.ListStatuses(now, cancellation)).Select(it => it.Centre),
+            ];
         }
 
-        return centres.IsEmpty ? [] : await grains.OpeningHoursQueries.ListOpenOnDays(empty, centres, DoorsShown, now, cancellation);
+        return centres.IsEmpty
+            ? []
+            : await grains.OpeningHoursQueries.ListOpenOnDays(empty, centres, DoorsShown, now, cancellation);
     }
 
     private async Task<Outcome<SitePage>> RenderOffering(
@@ -188,7 +195,11 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             cancellation
         );
         var dates = LoadNextDates(upcomingSelection with { Part = AgendaPart.Offerings }, cancellation);
-        var doors = await grains.OpeningHoursQueries.ListStatusesOfCentres([offering.Value.Owner], at.Now, cancellation);
+        var doors = await grains.OpeningHoursQueries.ListStatusesOfCentres(
+            [offering.Value.Owner],
+            at.Now,
+            cancellation
+        );
         ShownOffering shownOffering = new(
             offering.Value,
             query.Language,

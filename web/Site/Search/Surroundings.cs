@@ -24,7 +24,8 @@ public sealed record Surroundings(ImmutableArray<OpeningStatus> Doors, Immutable
     public bool IsAnyNear => Doors.Any(IsWithinReach);
 
     /// <summary>The centres of neighbouring towns, which follow the town's own offerings.</summary>
-    public ImmutableArray<OpeningStatus> FartherDoors => Doors.RemoveAll(it => !IsAnyNear || it.Distance == Doors[0].Distance);
+    public ImmutableArray<OpeningStatus> FartherDoors =>
+        Doors.RemoveAll(it => !IsAnyNear || it.Distance == Doors[0].Distance);
 
     /// <summary>A few centres to go to. Within reach, open ones come first.</summary>
     public ImmutableArray<OpeningStatus> DoorsToVisit =>
@@ -39,7 +40,10 @@ public sealed record Surroundings(ImmutableArray<OpeningStatus> Doors, Immutable
     {
         if (answer.Place is not { } place)
         {
-            return new(await grains.OpeningHoursQueries.ListSuggestedCentres(preferred: [], FewCentres, at.Now, cancellation), Items: []);
+            return new(
+                await grains.OpeningHoursQueries.ListSuggestedCentres(preferred: [], FewCentres, at.Now, cancellation),
+                Items: []
+            );
         }
 
         AgendaSelection selection = new(at.Today, at.Today.AddMonths(3))
@@ -81,7 +85,8 @@ public sealed record Surroundings(ImmutableArray<OpeningStatus> Doors, Immutable
             Place: new SearchCursor(Tier: 0, Number: 0)
         );
 
-    private static bool IsWithinReach(OpeningStatus door) => door is { TakesVisitors: true, Distance: <= PlaceLocator.Reach };
+    private static bool IsWithinReach(OpeningStatus door) =>
+        door is { TakesVisitors: true, Distance: <= PlaceLocator.Reach };
 
     private static SiteHit ToHit(Occurrence date, SiteContext at)
     {

@@ -71,7 +71,9 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
         }
 
         AgendaSelection selection = new(today, today) { Selection = choice.Selection, WithAnyTime = true };
-        return !(await grains.AgendaQueries.ListOccurrences(selection, after: null, limit: 1, cancellation)).AnyTime.IsEmpty;
+        return !(await grains.AgendaQueries.ListOccurrences(selection, after: null, limit: 1, cancellation))
+            .AnyTime
+            .IsEmpty;
     }
 
     private async Task<IEnumerable<ListedItem>> LoadPreview(
@@ -88,7 +90,13 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
         };
         if (choice.ChosenList.Feed is { } feed)
         {
-            var news = await grains.FeedQueries.ListBySelection(feed, selection, before: null, ShareChoice.Shown, cancellation);
+            var news = await grains.FeedQueries.ListBySelection(
+                feed,
+                selection,
+                before: null,
+                ShareChoice.Shown,
+                cancellation
+            );
             return news.Entries.Select(it => ListedItem.Of(it, at));
         }
 

@@ -194,7 +194,9 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             return null;
         }
 
-        var own = await grains.Activity(id).ListOwnRegistrations(PrivateLink.Of(request.RouteValues["kode"]), cancellation);
+        var own = await grains
+            .Activity(id)
+            .ListOwnRegistrations(PrivateLink.Of(request.RouteValues["kode"]), cancellation);
         return own.Succeeded ? own.Value.FirstOrDefault() : null;
     }
 
@@ -462,5 +464,8 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<ImmutableArray<Occurrence>> LoadOccurrences(
         ActivityView activity,
         CancellationToken cancellation
-    ) => await grains.AgendaQueries.ListActivityOccurrences(activity.Id, cancellation) is { Succeeded: true } days ? days.Value : [];
+    ) =>
+        await grains.AgendaQueries.ListActivityOccurrences(activity.Id, cancellation) is { Succeeded: true } days
+            ? days.Value
+            : [];
 }

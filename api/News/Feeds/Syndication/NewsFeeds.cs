@@ -14,7 +14,11 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
         var feed = request.List.Feed!.Value;
         FeedFilter filter = new(request.Selection, request.Page);
         var modified = await GetLastModified(feed, cancellation);
-        var page = await grains.SyndicationQueries.GetPage(filter.ToQuery(feed), FeedExtrasToLoad(request), cancellation);
+        var page = await grains.SyndicationQueries.GetPage(
+            filter.ToQuery(feed),
+            FeedExtrasToLoad(request),
+            cancellation
+        );
         var output = ToFeedOutput(request, await AddPicturePasses(request, page, cancellation));
         var selected = request.Selection.IsAll ? [] : output.Words.NamesOfSelectedFilters(feed, request.Selection, at);
         return output with

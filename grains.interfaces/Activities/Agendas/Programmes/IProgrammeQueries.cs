@@ -17,7 +17,11 @@ public interface IProgrammeQueries : IGrainWithStringKey
     /// Returns the programme of some days from today on, earliest first, or why the planned hours would be refused.
     /// </summary>
     [Alias("read")]
-    Task<Outcome<ImmutableArray<ProgrammeEntry>>> ListEntries(Caller by, ProgrammeQuery query, CancellationToken cancellation);
+    Task<Outcome<ImmutableArray<ProgrammeEntry>>> ListEntries(
+        Caller by,
+        ProgrammeQuery query,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the days within about a year that an offering would lose with its planned times.</summary>
     [Alias("days-lost-by")]

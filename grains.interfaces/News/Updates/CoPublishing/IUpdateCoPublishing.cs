@@ -17,11 +17,7 @@ public interface IUpdateCoPublishing : IGrainWithStringKey
 
     /// <summary>Takes back an invitation that the centre has not answered. Idempotent.</summary>
     [Alias("take-back-invitation")]
-    Task<Outcome<UpdateView>> RevokeInvitation(
-        Command command,
-        OrganisationId centre,
-        CancellationToken cancellation
-    );
+    Task<Outcome<UpdateView>> RevokeInvitation(Command command, OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Invites a centre that declined, withdrew or was removed, also to the same text. Idempotent.</summary>
     [Alias("reinvite-co-publisher")]

@@ -24,7 +24,11 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
         return Execute(accepted, closing.BasedOn, () => CheckClosing(command.By, closing, cancellation), cancellation);
     }
 
-    public Task<Outcome<ClosingResult>> ReopenDays(Command command, DayReopening reopening, CancellationToken cancellation)
+    public Task<Outcome<ClosingResult>> ReopenDays(
+        Command command,
+        DayReopening reopening,
+        CancellationToken cancellation
+    )
     {
         AcceptedClosing accepted = new(command, Closing: null, reopening);
         return Execute(
@@ -35,8 +39,11 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
         );
     }
 
-    public async Task<Outcome<ScopedProgramme>> PreviewProgramme(Caller by, ClosingScope scope, CancellationToken cancellation) =>
-        await Read(by, scope, await LoadHours(cancellation), cancellation);
+    public async Task<Outcome<ScopedProgramme>> PreviewProgramme(
+        Caller by,
+        ClosingScope scope,
+        CancellationToken cancellation
+    ) => await Read(by, scope, await LoadHours(cancellation), cancellation);
 
     public async Task<bool> DispatchOutbox(CancellationToken cancellation)
     {

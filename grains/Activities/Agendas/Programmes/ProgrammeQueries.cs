@@ -113,7 +113,10 @@ internal sealed class ProgrammeQueries(
         ];
     }
 
-    public async Task<ImmutableArray<OfferingId>> ListOfferingsCountedToday(OrganisationId centre, CancellationToken cancellation)
+    public async Task<ImmutableArray<OfferingId>> ListOfferingsCountedToday(
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         var today = CurrentDay;
         var sources = await copy.CurrentDirectory(cancellation);

@@ -50,7 +50,10 @@ internal static class OrganisationHits
 
     public static async IAsyncEnumerable<TextHit> FindInNetworkProfiles(TextSearch search)
     {
-        var memberships = await search.Grains.NetworkQueries.ListMembershipsOfOrganisation(search.Organisation, search.Cancellation);
+        var memberships = await search.Grains.NetworkQueries.ListMembershipsOfOrganisation(
+            search.Organisation,
+            search.Cancellation
+        );
         foreach (var id in memberships.Select(it => it.Network))
         {
             var mayEdit = await search.Grains.MayActFor(search.By, id, search.Cancellation);

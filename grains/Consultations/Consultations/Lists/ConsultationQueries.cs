@@ -26,7 +26,15 @@ internal sealed class ConsultationQueries(
         ConsultationCursor? before,
         int limit,
         CancellationToken cancellation
-    ) => ListBySelection(by, state, new Selection { Centres = centre is { } one ? [one] : [] }, before, limit, cancellation);
+    ) =>
+        ListBySelection(
+            by,
+            state,
+            new Selection { Centres = centre is { } one ? [one] : [] },
+            before,
+            limit,
+            cancellation
+        );
 
     public Task<ImmutableArray<ConsultationView>> ListBySelection(
         Caller by,
@@ -108,7 +116,10 @@ internal sealed class ConsultationQueries(
         CancellationToken cancellation
     ) => [.. (await open.ListSelected(selection, after, cancellation)).Take(limit)];
 
-    public Task<ImmutableArray<ConsultationId>> ListUnsubmitted(OrganisationId centre, CancellationToken cancellation) =>
+    public Task<ImmutableArray<ConsultationId>> ListUnsubmitted(
+        OrganisationId centre,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"""
             SELECT c.id AS id FROM consultation_party p JOIN consultation_row c ON c.id = p.consultation

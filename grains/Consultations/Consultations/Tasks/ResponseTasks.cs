@@ -49,8 +49,7 @@ internal static class ResponseTasks
                 or TaskTypes.ResponseAnswered
                 or TaskTypes.Message;
 
-    private static bool NeedsOpenText(ResponseStep step) =>
-        step.Type is TaskTypes.Signature or TaskTypes.Discussion;
+    private static bool NeedsOpenText(ResponseStep step) => step.Type is TaskTypes.Signature or TaskTypes.Discussion;
 
     /// <summary>Each contribution makes the discussion a new task, also for staff who have seen it before.</summary>
     private static ResponseStep WithContributions(ResponseStep step, ImmutableArray<WaitingContribution> unanswered) =>
@@ -79,10 +78,7 @@ internal static class ResponseTasks
             return step with { Until = until };
         }
 
-        if (
-            step.Type
-            is not (TaskTypes.Reading or TaskTypes.Section or TaskTypes.Joined or TaskTypes.Signature)
-        )
+        if (step.Type is not (TaskTypes.Reading or TaskTypes.Section or TaskTypes.Joined or TaskTypes.Signature))
         {
             return step;
         }

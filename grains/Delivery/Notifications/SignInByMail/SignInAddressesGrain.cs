@@ -17,7 +17,11 @@ internal sealed class SignInAddressesGrain(
 {
     private const int IdLength = 24;
 
-    public async Task<Outcome<string>> ProposeAddress(Caller by, NewSignInAddress proposed, CancellationToken cancellation)
+    public async Task<Outcome<string>> ProposeAddress(
+        Caller by,
+        NewSignInAddress proposed,
+        CancellationToken cancellation
+    )
     {
         var session = await SessionOf(by, cancellation);
         if (session is null || by is not { Person: { } person, Organisation: { } organisation })

@@ -60,7 +60,11 @@ internal sealed class SignInMailGrain(SignInMailboxes mailboxes, MailSignInPolic
     private const int Attempts = 3;
     private const int IdLength = 24;
 
-    public async Task<Outcome<string>> SendSignInLinks(Caller by, SignInMailRequest request, CancellationToken cancellation)
+    public async Task<Outcome<string>> SendSignInLinks(
+        Caller by,
+        SignInMailRequest request,
+        CancellationToken cancellation
+    )
     {
         var address = request.Address ?? (await GrainFactory.SignInAddresses.GetOwnAddress(by, cancellation)).Usable;
         if (address is null)

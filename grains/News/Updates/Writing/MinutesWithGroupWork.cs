@@ -26,7 +26,10 @@ internal static class MinutesWithGroupWork
             return null;
         }
 
-        if ((await proceedings.GetPartForQuoting(by, source.Part, source.Version, cancellation)).Value is not { } minutes)
+        if (
+            (await proceedings.GetPartForQuoting(by, source.Part, source.Version, cancellation)).Value
+            is not { } minutes
+        )
         {
             return null;
         }

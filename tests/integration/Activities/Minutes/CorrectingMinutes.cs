@@ -41,7 +41,10 @@ public class CorrectingMinutes
         {
             Assert.Equal([3], await Numbers(proceedings, by, PartId.Minutes));
             Assert.Equal([2], await Numbers(proceedings, by, table));
-            Assert.Equal("proceedings.no_version", (await proceedings.GetPart(by, PartId.Minutes, 1, none)).Refusal?.Code);
+            Assert.Equal(
+                "proceedings.no_version",
+                (await proceedings.GetPart(by, PartId.Minutes, 1, none)).Refusal?.Code
+            );
             Assert.Equal("proceedings.no_version", (await proceedings.GetPart(by, table, 1, none)).Refusal?.Code);
             Assert.Equal(
                 "proceedings.no_version",
@@ -86,7 +89,9 @@ public class CorrectingMinutes
         var versions = (await proceedings.ListPartVersions(Editor(Sagatun), PartId.Minutes, 0, 10, none)).Value;
         Assert.Equal(["Et fullt navn", null], versions.Select(it => it.Redacted?.Reason));
         var report = Encoding.UTF8.GetString(
-            (await proceedings.GetReportFile(Editor(Sagatun), ActivityFileFormat.Markdown, none)).Value!.Content.AsSpan()
+            (
+                await proceedings.GetReportFile(Editor(Sagatun), ActivityFileFormat.Markdown, none)
+            ).Value!.Content.AsSpan()
         );
         Assert.Contains("En deltaker fortalte.", report, StringComparison.Ordinal);
         Assert.Contains("## Referat", report, StringComparison.Ordinal);
@@ -125,13 +130,7 @@ public class CorrectingMinutes
     private static async Task Report(SiloHost silo) =>
         await silo.Grains.Activity(id).MarkAsReported(new(Editor(Sagatun), "report", ""), null, [], none).Succeeds();
 
-    private static async Task Write(
-        IMinutesGrain proceedings,
-        PartId part,
-        int basedOn,
-        string title,
-        string text
-    ) =>
+    private static async Task Write(IMinutesGrain proceedings, PartId part, int basedOn, string title, string text) =>
         await proceedings
             .WritePart(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)
             .Succeeds();

@@ -169,7 +169,9 @@ public class TakingATextOver
             .ConfirmAndPublish(By(Sagatun, "confirm"), new ActivityConfirmation(BasedOn: null), none)
             .Succeeds();
         var proceedings = silo.Grains.Minutes(id);
-        await proceedings.WritePart(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig?", ""), none).Succeeds();
+        await proceedings
+            .WritePart(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig?", ""), none)
+            .Succeeds();
         var first = await proceedings.WritePart(
             By(Sagatun, "t1"),
             table,
@@ -177,7 +179,13 @@ public class TakingATextOver
             new("Bord 2", "Husmøter der alle bestemmer."),
             none
         );
-        var second = await proceedings.WritePart(By(Sagatun, "t2"), table, 1, new("Bord 2", "Husmøter hver uke."), none);
+        var second = await proceedings.WritePart(
+            By(Sagatun, "t2"),
+            table,
+            1,
+            new("Bord 2", "Husmøter hver uke."),
+            none
+        );
         return (first.Value!, second.Value!);
     }
 

@@ -20,7 +20,11 @@ public class ForgettingUnsavedTexts
         Assert.True(await Keep(silo, "1", 1, "Fjellvettreglene"));
         var words = (await silo.Grains.HelpWords.Get(default)).Value!.Entries;
         await silo.Grains.HelpWords.ReplaceEntries(new(Caller.System, "all", ""), words, default);
-        await silo.Grains.HelpWords.ReplaceEntries(new(Caller.System, "fewer", ""), words.RemoveAt(words.Length - 1), default);
+        await silo.Grains.HelpWords.ReplaceEntries(
+            new(Caller.System, "fewer", ""),
+            words.RemoveAt(words.Length - 1),
+            default
+        );
         await silo.Get<AbandonedContentCleanup>().DeleteExpiredContent(default);
         Assert.Contains("recent_erasure", await EveryTable.FindContaining(silo.Get<IDatabase>(), "hjelpeord"));
         clock.Now = Noon.AddDays(8);

@@ -130,7 +130,15 @@ public class RestoringErasedTexts
         Done(
             await grains
                 .Centre(Sagatun)
-                .SaveProfile(By("profile"), house with { Name = $"{Name}s hus", Summary = $"Kalt opp etter {Name}" }, none)
+                .SaveProfile(
+                    By("profile"),
+                    house with
+                    {
+                        Name = $"{Name}s hus",
+                        Summary = $"Kalt opp etter {Name}",
+                    },
+                    none
+                )
         );
         NewActivity plan = Conference with
         {

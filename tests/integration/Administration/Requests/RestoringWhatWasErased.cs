@@ -83,7 +83,10 @@ public class RestoringWhatWasErased
         {
             registration = await Write(silo.Grains);
             var colleague = TestCaller.Editor(Sagatun, Colleague);
-            await silo.Grains.Activity(Course).RegisterParticipant(new(colleague, "wait", ""), SeatRequest(), default).Succeeds();
+            await silo
+                .Grains.Activity(Course)
+                .RegisterParticipant(new(colleague, "wait", ""), SeatRequest(), default)
+                .Succeeds();
             await Note(silo, "");
             await silo.Get<ErasureLog>().WriteMissingEntries(default);
             await Note(silo, "Snakk med Holberg");

@@ -193,7 +193,9 @@ public class HidingWhatWasEditedOut
 
         Command byReader = new(reader, "reader", Fingerprint: "");
         Command byOther = new(TestCaller.Editor(other), "other", Fingerprint: "");
-        Assert.NotNull(await restores.RepublishHiddenPart(byReader, new(owner), hidden.Id, correctedText: null, default));
+        Assert.NotNull(
+            await restores.RepublishHiddenPart(byReader, new(owner), hidden.Id, correctedText: null, default)
+        );
         Assert.NotNull(await restores.RepublishHiddenPart(byOther, other, hidden.Id, correctedText: null, default));
     }
 

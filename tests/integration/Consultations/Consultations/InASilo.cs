@@ -22,7 +22,11 @@ internal static class InASilo
             AssertSucceeded(
                 await grains
                     .Centre(centre)
-                    .SaveProfile(byOperator, new(CentreKind.Regional, centre.Value, null, null, null, null, [], [], null), none)
+                    .SaveProfile(
+                        byOperator,
+                        new(CentreKind.Regional, centre.Value, null, null, null, null, [], [], null),
+                        none
+                    )
             );
         }
 

@@ -39,7 +39,10 @@ public class SendingIt
             await Ready(silo.Grains);
             var grain = silo.Grains.Consultation(id);
             var before = (await grain.GetResponseFile(Editor(kbt), ResponseFormat.Markdown, none)).Value!;
-            Assert.Equal(before.Hash, (await grain.GetResponseFile(Editor(varres), ResponseFormat.Markdown, none)).Value!.Hash);
+            Assert.Equal(
+                before.Hash,
+                (await grain.GetResponseFile(Editor(varres), ResponseFormat.Markdown, none)).Value!.Hash
+            );
             Assert.Equal(
                 "response.not_found",
                 (await grain.GetResponseFile(Editor(sagatun), ResponseFormat.Markdown, none)).Refusal?.Code
@@ -56,7 +59,10 @@ public class SendingIt
         var file = (await consultation.GetSubmittedFile(Caller.Public, none)).Value!;
         Assert.Equal(submission.Hash.Value, Convert.ToHexStringLower(SHA256.HashData(file.Content.AsSpan())));
         Assert.Equal(submission.Bytes, file.Content.Length);
-        Assert.Equal(file.Hash, (await consultation.GetResponseFile(Caller.Public, ResponseFormat.Html, none)).Value!.Hash);
+        Assert.Equal(
+            file.Hash,
+            (await consultation.GetResponseFile(Caller.Public, ResponseFormat.Html, none)).Value!.Hash
+        );
         Assert.Equal(
             markdown.Hash,
             (await consultation.GetResponseFile(Caller.Public, ResponseFormat.Markdown, none)).Value!.Hash
@@ -118,7 +124,10 @@ public class SendingIt
         Assert.All(outcomes.Where(it => !it.Succeeded), it =>
             Assert.Matches("^response.(file_fixed|is_submitted)$", it.Refusal!.Code)
         );
-        Assert.Equal(submission.Hash, (await silo.Grains.Consultation(id).GetSubmission(Caller.Public, none)).Value!.Hash);
+        Assert.Equal(
+            submission.Hash,
+            (await silo.Grains.Consultation(id).GetSubmission(Caller.Public, none)).Value!.Hash
+        );
         Assert.Single(
             await silo.Get<IReadModel>()
                 .Query(

@@ -29,7 +29,9 @@ public sealed class UpgradingWithReservations
             await MigrateAgain(gateway.Services.GetRequiredService<IDatabase>());
 
             var queries = gateway.Services.GetRequiredService<IGrainFactory>().ConsultationQueries;
-            var listed = Assert.Single(await queries.ListSubmittedResponses(Selection.All, before: null, limit: 5, default));
+            var listed = Assert.Single(
+                await queries.ListSubmittedResponses(Selection.All, before: null, limit: 5, default)
+            );
             Assert.Equal(centres[1..], listed.WithReservation.Select(it => it.Value));
         }
         finally

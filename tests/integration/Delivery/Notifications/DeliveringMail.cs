@@ -231,7 +231,15 @@ public class DeliveringMail
             Unanswered.Keep,
             "Lokalet er opptatt"
         );
-        ScheduleChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
+        ScheduleChange cancelled = new(
+            ActivityShape.Cancelled,
+            null,
+            null,
+            null,
+            null,
+            Unanswered.Keep,
+            "Marit er syk"
+        );
         await activity.ChangeFormatScheduleOrCancel(new(by, "move", ""), null, moved, false, none).Succeeds();
         await activity.ChangeFormatScheduleOrCancel(new(by, "cancel", ""), null, cancelled, false, none).Succeeds();
 
@@ -257,7 +265,15 @@ public class DeliveringMail
         await SignUp(silo, Ola);
         _clock.Now = Starts.AddDays(-4);
         await Round(silo);
-        ScheduleChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
+        ScheduleChange cancelled = new(
+            ActivityShape.Cancelled,
+            null,
+            null,
+            null,
+            null,
+            Unanswered.Keep,
+            "Marit er syk"
+        );
         await silo
             .Grains.Activity(id)
             .ChangeFormatScheduleOrCancel(new(Editor(Sagatun), "cancel", ""), null, cancelled, false, none)
@@ -456,7 +472,8 @@ public class DeliveringMail
         var activity = silo.Grains.Activity(id);
         await activity.AsReference<IHasDeadlines>().RunDueWork(none);
         await Round(silo);
-        return (await activity.ListRegistrations(Editor(Sagatun), RegistrationState.Offered, null, 1, none)).Value is [_];
+        return (await activity.ListRegistrations(Editor(Sagatun), RegistrationState.Offered, null, 1, none)).Value
+            is [_];
     }
 
     private async Task AssertOneMailWithDeadline(SiloHost silo, DateTimeOffset deadline)

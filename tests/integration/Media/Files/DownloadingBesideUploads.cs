@@ -28,7 +28,9 @@ public class DownloadingBesideUploads
 
         // More than there are activations.
         var uploads = Task.WhenAll(
-            Enumerable.Range(0, 2 * Environment.ProcessorCount).Select(it => files.WriteUploadPart(upload, it, [1], none))
+            Enumerable
+                .Range(0, 2 * Environment.ProcessorCount)
+                .Select(it => files.WriteUploadPart(upload, it, [1], none))
         );
         await Waiting.Until(async () =>
             (

@@ -78,7 +78,7 @@ internal static class ErasedFiles
     }
 
     private static async Task<IEnumerable<string>> Found(SiloHost silo, string word) =>
-        (await silo.Grains.SearchQueries.ListMatches(Caller.Public, new() { Words = word }, null, 9, default)).Select(it =>
-            it.Id
+        (await silo.Grains.SearchQueries.ListMatches(Caller.Public, new() { Words = word }, null, 9, default)).Select(
+            it => it.Id
         );
 }

@@ -56,8 +56,14 @@ public class KeepingFiles
 
             Assert.Equal([second], revised.Value!.Content.Files.Select(it => it.Id));
             Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), TextToErase));
-            Assert.Equal(second, (await silo.Grains.FileQueries.GetServedFile(Caller.Public, first, null, none))!.File.Id);
-            Assert.Equal(second, (await silo.Grains.FileQueries.GetServedFile(Caller.Public, second, null, none))!.File.Id);
+            Assert.Equal(
+                second,
+                (await silo.Grains.FileQueries.GetServedFile(Caller.Public, first, null, none))!.File.Id
+            );
+            Assert.Equal(
+                second,
+                (await silo.Grains.FileQueries.GetServedFile(Caller.Public, second, null, none))!.File.Id
+            );
             await silo.Get<ReadModelRebuild>().Rebuild(none);
             Assert.Equal(content[..10], await Read(silo, second));
             Assert.True((await silo.Get<JournalVerifier>().Verify(default)).Break is null);
@@ -140,7 +146,11 @@ public class KeepingFiles
     private static async Task<byte[]> Read(SiloHost silo, FileId id)
     {
         List<byte> all = [];
-        for (var number = 0; await silo.Grains.FileQueries.GetPart(id, number, none) is { IsEmpty: false } part; number++)
+        for (
+            var number = 0;
+            await silo.Grains.FileQueries.GetPart(id, number, none) is { IsEmpty: false } part;
+            number++
+        )
         {
             all.AddRange(part);
         }

@@ -83,7 +83,14 @@ public class RememberingWhatShowsAPicture
     }
 
     private static async Task<string> LastChange(SiloHost silo) =>
-        (await silo.Grains.ChangeQueries.ListPublicAfter(await silo.Grains.ChangeQueries.GetLastPosition(none) - 1, [], 10, none))[^1].Type;
+        (
+            await silo.Grains.ChangeQueries.ListPublicAfter(
+                await silo.Grains.ChangeQueries.GetLastPosition(none) - 1,
+                [],
+                10,
+                none
+            )
+        )[^1].Type;
 
     private static Command By(string id) => new(Editor(Sagatun), id, "");
 }

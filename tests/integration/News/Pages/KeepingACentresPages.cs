@@ -42,10 +42,17 @@ public class KeepingACentresPages
             page.Path,
             await silo.Grains.PageQueries.GetRedirectTarget("/Kontakt/", "gammel.example", isOnlyOfHost: true, default)
         );
-        Assert.Null(await silo.Grains.PageQueries.GetRedirectTarget("/kontakt", "nettverk.example", isOnlyOfHost: true, default));
+        Assert.Null(
+            await silo.Grains.PageQueries.GetRedirectTarget("/kontakt", "nettverk.example", isOnlyOfHost: true, default)
+        );
         Assert.Equal(
             "/feeds/all.rss",
-            await silo.Grains.PageQueries.GetRedirectTarget("/feed/atom/", "nettverk.example", isOnlyOfHost: false, default)
+            await silo.Grains.PageQueries.GetRedirectTarget(
+                "/feed/atom/",
+                "nettverk.example",
+                isOnlyOfHost: false,
+                default
+            )
         );
     }
 }

@@ -76,7 +76,10 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
         NetworkProfile valid = new(NetworkKind.Regional, name, Goals: [], From: null, To: null);
         var withLogo = valid with { Logo = unknownPicture };
 
-        await AssertRefused("text.too_long", network.SaveProfile(By(founder), withLogo with { Purpose = tooLong }, default));
+        await AssertRefused(
+            "text.too_long",
+            network.SaveProfile(By(founder), withLogo with { Purpose = tooLong }, default)
+        );
         await AssertRefused("picture.no_such_logo", network.SaveProfile(By(founder), withLogo, default));
         await AssertRefused("centre.closed", network.SaveProfile(By(founder), valid, default));
     }
@@ -92,7 +95,10 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
 
         await AssertRefused("centre.closed", membership.ApplyForMembership(By(closed), "member", default));
         await AssertRefused("centre.closed", membership.InviteOrganisation(By(coordinator), "member", default));
-        await AssertRefused(MembershipRefusals.UnknownRole.Code, membership.InviteOrganisation(By(coordinator), "king", default));
+        await AssertRefused(
+            MembershipRefusals.UnknownRole.Code,
+            membership.InviteOrganisation(By(coordinator), "king", default)
+        );
         await AssertRefused(
             MembershipRefusals.NotFound.Code,
             membership.ChangeRole(By(coordinator), "member", default)
@@ -128,7 +134,10 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
         CentreHours hours = new(WeeklyTimes.None, Visits.WalkIn, FirstVisit: tooLong);
         var checkedLater = hours with { Checked = DateOnly.MaxValue };
 
-        await AssertRefused("centre.not_found", Grains.Hours(new("no-such-centre")).SaveHours(By(id), checkedLater, default));
+        await AssertRefused(
+            "centre.not_found",
+            Grains.Hours(new("no-such-centre")).SaveHours(By(id), checkedLater, default)
+        );
         await AssertRefused("hours.checked_later", Grains.Hours(id).SaveHours(By(id), checkedLater, default));
         await AssertRefused("text.too_long", Grains.Hours(id).SaveHours(By(id), hours, default));
         Assert.Equal("text.too_long", (await Grains.Hours(id).PreviewSaveHours(Caller.System, hours, default))?.Code);

@@ -123,7 +123,9 @@ public class SavingAProfile(RunningGateway gateway)
         NetworkProfile network = new(NetworkKind.Regional, name, Goals: [], From: null, To: null);
 
         var renamed = await member.SaveProfile(ByLeaderOf(id), created with { Name = name }, default);
-        var started = await Grains.Network(new(gateway.UniqueName("nett"))).SaveProfile(ByLeaderOf(id), network, default);
+        var started = await Grains
+            .Network(new(gateway.UniqueName("nett")))
+            .SaveProfile(ByLeaderOf(id), network, default);
 
         Assert.Equal(MemberRefusals.NameTaken, renamed.Refusal);
         Assert.Equal(NetworkRefusals.NameTaken, started.Refusal);

@@ -59,13 +59,7 @@ public class NamingOthers(RunningGateway gateway)
         ),
 
         ["centre as partner"] = new("activities", Named.Centre, Partner("supporter"), TaskTypes.NamedPartner, Leave),
-        ["member as partner"] = new(
-            "activities",
-            Named.Member,
-            Partner("co-organiser"),
-            TaskTypes.NamedPartner,
-            Leave
-        ),
+        ["member as partner"] = new("activities", Named.Member, Partner("co-organiser"), TaskTypes.NamedPartner, Leave),
         ["commissioner"] = new(
             "activities",
             Named.Member,

@@ -111,7 +111,9 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
         var receiver = new { url = $"{gateway.Public.Http.BaseAddress}health/live" };
         var webhookPath = $"/v1/webhooks/{(await editor.Post("/v1/webhooks", receiver)).IsStatus(201).Text("id")}";
         var sinceLease = Stopwatch.StartNew();
-        await gateway.Services.GetRequiredService<IGrainFactory>().PublicVersion.RenewLease("dead", known: null, default);
+        await gateway
+            .Services.GetRequiredService<IGrainFactory>()
+            .PublicVersion.RenewLease("dead", known: null, default);
 
         var write = _centre.Rename();
         var delivery = Waiting.Until(async () => (await editor.Get($"{webhookPath}/deliveries")).Items.Any());

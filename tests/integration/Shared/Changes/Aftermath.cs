@@ -29,7 +29,9 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
     {
         var activity = grains.Activity(Small);
         Command somebody = new(TestCaller.Reader(centre, new("per-00000001")), $"aftermath-{seed}-somebody", "");
-        await activity.RegisterParticipant(somebody, new(AttendanceMode.Physical, 1, null, null, null), none).Succeeds();
+        await activity
+            .RegisterParticipant(somebody, new(AttendanceMode.Physical, 1, null, null, null), none)
+            .Succeeds();
         Assert.Equal(ActivityState.Full, (await activity.Get(Caller.Public, none)).Value!.State);
     }
 

@@ -43,7 +43,9 @@ internal sealed partial class MarkedStory
 
         return async () =>
         {
-            await AssertSucceeded(Grains.Network(id).SaveProfile(By(), Cleared(NetworkProfileFields.All, network), default));
+            await AssertSucceeded(
+                Grains.Network(id).SaveProfile(By(), Cleared(NetworkProfileFields.All, network), default)
+            );
             await AssertSucceeded(
                 Grains.Member(member).SaveProfile(By(Caller.System), Cleared(MemberProfileFields.All, profile), default)
             );

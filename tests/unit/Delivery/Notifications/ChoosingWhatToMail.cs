@@ -117,6 +117,5 @@ public class ChoosingWhatToMail
         Assert.Same(objection, TaskOrder.Sort([.. others, objection])[0]);
     }
 
-    private static StaffTask AboutText(string type) =>
-        new(type, "Ny lov", Consultation: new("con-1"), AskedBy: varden);
+    private static StaffTask AboutText(string type) => new(type, "Ny lov", Consultation: new("con-1"), AskedBy: varden);
 }

@@ -160,7 +160,10 @@ public class PlanningToBeTold
     [Fact]
     public void the_next_poll_comes_in_time_to_renew_the_lease()
     {
-        var told = WebSubPlan.SubscriptionAfterConfirmation(Asked(), TimeSpan.FromHours(2), now) with { IsProven = true };
+        var told = WebSubPlan.SubscriptionAfterConfirmation(Asked(), TimeSpan.FromHours(2), now) with
+        {
+            IsProven = true,
+        };
         Assert.Equal(now.AddHours(1.6), WebSubPlan.NextPollTime(now.AddMinutes(20), told, now));
         Assert.Equal(now.AddDays(2), WebSubPlan.NextPollTime(now.AddDays(2), told, now.AddDays(1))); // it has ended
     }

@@ -81,7 +81,9 @@ public sealed class FindingUploads : IDisposable
             stored.Replace("@", "wp-content/uploads/2019/05", StringComparison.Ordinal),
             _ => null
         );
-        var addresses = NetworkBackend.Formats.FeedParsing.Cleaning.CleanText.FromHtml(text.Html, new(Site), null).PictureUrls;
+        var addresses = NetworkBackend
+            .Formats.FeedParsing.Cleaning.CleanText.FromHtml(text.Html, new(Site), null)
+            .PictureUrls;
         var uploads = Uploads(null);
 
         var taken = uploads
@@ -107,7 +109,9 @@ public sealed class FindingUploads : IDisposable
     private static string Shown(string html)
     {
         var text = WordPressText.Render(html, _ => null);
-        var address = NetworkBackend.Formats.FeedParsing.Cleaning.CleanText.FromHtml(text.Html, new(Site), null).PictureUrls;
+        var address = NetworkBackend
+            .Formats.FeedParsing.Cleaning.CleanText.FromHtml(text.Html, new(Site), null)
+            .PictureUrls;
         return Path.GetFileName(
             new Uri(Assert.Single(Uploads(null).PicturesShownIn(Item(9, ""), text, address)).Upload!.Url).AbsolutePath
         );

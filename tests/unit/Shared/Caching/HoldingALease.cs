@@ -131,7 +131,8 @@ public sealed class HoldingALease : IDisposable
             await _calls.Reader.WaitToReadAsync();
         }
 
-        public Task AnnouncePosition(long position, CancellationToken cancellation) => throw new NotSupportedException();
+        public Task AnnouncePosition(long position, CancellationToken cancellation) =>
+            throw new NotSupportedException();
 
         public Task<PublicVersion> RenewLease(string gateway, PublicVersion? known, CancellationToken cancellation)
         {

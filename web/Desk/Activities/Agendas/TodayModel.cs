@@ -27,7 +27,11 @@ public sealed record TodayModel(TodaysProgramme Programme, ImmutableArray<Hosted
         }
 
         var hosted = await HostedEntry.Load(request, today, today, cancellation);
-        var doors = await at.Grains.OpeningHoursQueries.ListStatusesOfCentres([request.Organisation], at.Site.Now, cancellation);
+        var doors = await at.Grains.OpeningHoursQueries.ListStatusesOfCentres(
+            [request.Organisation],
+            at.Site.Now,
+            cancellation
+        );
         var visits = await at.Grains.VisitCounts(request.Organisation).Get(request.By, today.Year, cancellation);
         return new(await programme, hosted)
         {

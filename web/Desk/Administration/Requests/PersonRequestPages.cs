@@ -69,7 +69,8 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     private async Task<DeskResponse> ShowStoredData(DeskRequest request, CancellationToken cancellation)
     {
         var subject = ReadSubject(request);
-        var data = await RequestsGrainFor(request).DiscloseSubjectData(CommandWithRandomId(request), subject, cancellation);
+        var data = await RequestsGrainFor(request)
+            .DiscloseSubjectData(CommandWithRandomId(request), subject, cancellation);
         if (!data.Succeeded)
         {
             return await RenderSearchPage(request.WithError(data.Refusal), null);
@@ -87,7 +88,8 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
 
     private async Task<DeskResponse> ErasePersonData(DeskRequest request, CancellationToken cancellation)
     {
-        var left = await RequestsGrainFor(request).EraseSubjectData(request.CreateCommand(), ReadSubject(request), cancellation);
+        var left = await RequestsGrainFor(request)
+            .EraseSubjectData(request.CreateCommand(), ReadSubject(request), cancellation);
         if (left.Refusal?.Code == "request.last_leader")
         {
             return await RenderSearchPage(

@@ -378,7 +378,8 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     /// <summary>Returns the response as a page that prints as a letter.</summary>
     private async Task<DeskResponse> ShowLetter(DeskRequest request, CancellationToken cancellation) =>
         request.RouteId<ConsultationId>() is { } id
-        && (await grains.Consultation(id).GetResponseFile(request.By, ResponseFormat.Html, cancellation)).Value is { } file
+        && (await grains.Consultation(id).GetResponseFile(request.By, ResponseFormat.Html, cancellation)).Value
+            is { } file
             ? DeskResponse.PrintablePage([file.Content], request.Context.Links.Response(id), request.Context.Words)
             : DeskResponse.Redirect(request.Context.Links.Responses);
 

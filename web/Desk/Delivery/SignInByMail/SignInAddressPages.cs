@@ -77,10 +77,19 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
 
         if (request.HasField(NotifyField))
         {
-            var earlier = await grains.NotificationSettings.GetMailPreferences(request.By, request.Organisation, cancellation);
+            var earlier = await grains.NotificationSettings.GetMailPreferences(
+                request.By,
+                request.Organisation,
+                cancellation
+            );
             var pace = earlier.Address is null ? MailPace.AtOnce : earlier.Pace;
             MailChoice choice = new(pace, confirmed.Value, request.Context.Words.Language);
-            await grains.NotificationSettings.SetMailPreferences(request.By, request.Organisation, choice, cancellation);
+            await grains.NotificationSettings.SetMailPreferences(
+                request.By,
+                request.Organisation,
+                choice,
+                cancellation
+            );
         }
 
         return DeskResponse.Redirect(request.Context.HomePath, SignInMessages.SignInAddressSet);

@@ -55,7 +55,11 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
     private async Task<DeskResponse> SendLinkToOwnAddress(DeskRequest request, CancellationToken cancellation)
     {
         var wanted = SignInPages.ReadReturnPath(request);
-        var sent = await grains.SignInMail.SendSignInLinks(request.By, new SignInMailRequest(Address: null, wanted), cancellation);
+        var sent = await grains.SignInMail.SendSignInLinks(
+            request.By,
+            new SignInMailRequest(Address: null, wanted),
+            cancellation
+        );
         var at = sent.Succeeded ? request.Context : request.Context.WithError(sent.Refusal);
         var lead = sent.Succeeded ? at.Words.LinkIsOnItsWayNotice(sent.Value) : null;
         return await renderer.RenderDeskPage<LinkRequestedPage>(at, new LinkRequestedModel(lead, wanted));

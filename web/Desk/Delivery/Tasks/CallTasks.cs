@@ -6,12 +6,7 @@ namespace NetworkBackend.Web.Desk.Tasks;
 internal static class CallTasks
 {
     /// <summary>The first of an activity stands for the others. An offer comes first, as it does in that list.</summary>
-    private static readonly ImmutableArray<string> types =
-    [
-        TaskTypes.Call,
-        TaskTypes.Unheard,
-        TaskTypes.Untold,
-    ];
+    private static readonly ImmutableArray<string> types = [TaskTypes.Call, TaskTypes.Unheard, TaskTypes.Untold];
 
     public static bool IsCall(StaffTask task) => types.Contains(task.Type);
 

@@ -37,7 +37,8 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
         DeskContext at,
         PictureId? id,
         CancellationToken cancellation = default
-    ) => id is { } picture ? (await at.Grains.PictureQueries.ListByIds([picture], cancellation)).FirstOrDefault() : null;
+    ) =>
+        id is { } picture ? (await at.Grains.PictureQueries.ListByIds([picture], cancellation)).FirstOrDefault() : null;
 
     /// <summary>Returns those pictures of an update that are not deleted, in their order.</summary>
     public static async Task<ImmutableArray<Figure>> LoadFigures(
@@ -46,7 +47,10 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
         CancellationToken cancellation = default
     )
     {
-        var pictures = await at.Grains.PictureQueries.ListByIds([.. content.Pictures.Select(it => it.Id)], cancellation);
+        var pictures = await at.Grains.PictureQueries.ListByIds(
+            [.. content.Pictures.Select(it => it.Id)],
+            cancellation
+        );
         return
         [
             .. content.Pictures.Join(

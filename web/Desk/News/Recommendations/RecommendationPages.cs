@@ -104,7 +104,13 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         var command = request.CreateCommand();
         if (isAnswer)
         {
-            var answered = await grain.RecordAnswer(command, number, answer, request.ErasesEarlierVersions, cancellation);
+            var answered = await grain.RecordAnswer(
+                command,
+                number,
+                answer,
+                request.ErasesEarlierVersions,
+                cancellation
+            );
             return await RedirectOrShowRefusal(request, id, answered, RecommendationMessages.AnswerSaved, cancellation);
         }
 

@@ -37,7 +37,12 @@ internal static class AnnouncementPages
         }
 
         var grains = request.Context.Grains;
-        var source = await grains.UpdateQueries.GetAnnouncedItemForStaff(request.By, request.Organisation, id, cancellation);
+        var source = await grains.UpdateQueries.GetAnnouncedItemForStaff(
+            request.By,
+            request.Organisation,
+            id,
+            cancellation
+        );
         if (source is null)
         {
             return null;

@@ -51,7 +51,9 @@ internal sealed class DraftVersions(IGrainFactory grains) : IVersionedTextKind
                         ));
                 },
                 ReadVersion = async number =>
-                    Earlier((await grain.GetRevision(request.By, (int)number, cancellation)).Value?.Content.Texts ?? []),
+                    Earlier(
+                        (await grain.GetRevision(request.By, (int)number, cancellation)).Value?.Content.Texts ?? []
+                    ),
             };
         }
 

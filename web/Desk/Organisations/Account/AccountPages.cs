@@ -66,7 +66,12 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
             request.ReadEmail("epost"),
             request.Context.Words.Language
         );
-        var chosen = await grains.NotificationSettings.SetMailPreferences(request.By, request.Organisation, choice, cancellation);
+        var chosen = await grains.NotificationSettings.SetMailPreferences(
+            request.By,
+            request.Organisation,
+            choice,
+            cancellation
+        );
         return chosen.Succeeded
             ? DeskResponse.Redirect(request.Context.Links.Account, AccountMessages.NotificationsSaved)
             : await Show(request.WithError(chosen.Refusal), cancellation);

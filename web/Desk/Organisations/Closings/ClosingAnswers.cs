@@ -36,7 +36,9 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
             request.ReadLineOrNull("grunn"),
             ChoiceFields.ReadVersion(request)
         );
-        var outcome = await grains.Closings(request.Organisation).CloseDays(request.CreateCommand(), closing, cancellation);
+        var outcome = await grains
+            .Closings(request.Organisation)
+            .CloseDays(request.CreateCommand(), closing, cancellation);
         if (DescribeFailure(request, outcome) is { } failure)
         {
             var current = await question.WithProgramme(request, cancellation);
@@ -86,7 +88,9 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
         }
 
         await grains.Mailer.SendQueuedMail(cancellation);
-        var hasMail = (await grains.NotificationSettings.GetMailPreferences(request.By, request.Organisation, cancellation)).IsAvailable;
+        var hasMail = (
+            await grains.NotificationSettings.GetMailPreferences(request.By, request.Organisation, cancellation)
+        ).IsAvailable;
         List<ActivityId> withCalls = [];
         List<ActivityId> withOptionalCalls = [];
         foreach (var activity in ProgrammeRow.GroupEntries(result.Chosen).SelectMany(it => it.Activities))

@@ -24,7 +24,9 @@ public sealed record ReopeningQuestion(string FormPath, ClosingScope Scope, Reop
 
     internal async Task<ReopeningQuestion> WithProgramme(DeskRequest request, CancellationToken cancellation)
     {
-        var read = await request.Context.Grains.Closings(request.Organisation).PreviewProgramme(request.By, Scope, cancellation);
+        var read = await request
+            .Context.Grains.Closings(request.Organisation)
+            .PreviewProgramme(request.By, Scope, cancellation);
         var programme = read.Value ?? Programme;
         var coming = programme.Entries.RemoveAll(it => it.Occurrence.Ends <= request.Context.Site.Now);
         return this with { Programme = programme with { Entries = coming } };

@@ -235,7 +235,11 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             MembershipButtons.End => await membership.End(command, cancellation),
             MembershipButtons.Apply => await membership.ApplyForMembership(command, "member", cancellation),
             MembershipButtons.RecordYes => await membership.RecordConsent(command, new(TakesPart: true), cancellation),
-            MembershipButtons.TakeBackYes => await membership.RecordConsent(command, new(TakesPart: false), cancellation),
+            MembershipButtons.TakeBackYes => await membership.RecordConsent(
+                command,
+                new(TakesPart: false),
+                cancellation
+            ),
             var role when MembershipView.Roles.Contains(role) => await membership.ChangeRole(
                 command,
                 role,

@@ -150,7 +150,9 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
         }
         else if (request.RouteId<ConsultationId>("item") is { } consultation)
         {
-            await grains.Consultation(consultation).AcknowledgeNetworkRemoval(request.CreateCommand(), network, cancellation);
+            await grains
+                .Consultation(consultation)
+                .AcknowledgeNetworkRemoval(request.CreateCommand(), network, cancellation);
         }
         else if (request.RouteId<ActivityId>("item") is { } activity)
         {

@@ -31,7 +31,9 @@ internal sealed class PasskeyStore(IGrainFactory grains, ImmutableArray<UserPass
             : null;
 
     public async Task<PasskeyOwner?> FindByPasskeyIdAsync(byte[] credentialId, CancellationToken cancellationToken) =>
-        (await grains.ApiKey(Passkeys.DeriveKeyId(credentialId)).GetPasskey(cancellationToken)).Succeeded ? new("") : null;
+        (await grains.ApiKey(Passkeys.DeriveKeyId(credentialId)).GetPasskey(cancellationToken)).Succeeded
+            ? new("")
+            : null;
 
     public Task<IList<UserPasskeyInfo>> GetPasskeysAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
         Task.FromResult<IList<UserPasskeyInfo>>([.. own]);

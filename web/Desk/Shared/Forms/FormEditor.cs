@@ -195,7 +195,12 @@ internal sealed class FormEditor(
                 if (old is not null)
                 {
                     return MergedText.FromDifferences(
-                        await grains.VersionQueries.PreviewMerge(old.DisplayValue.Trim('\n'), mine, theirs, cancellation)
+                        await grains.VersionQueries.PreviewMerge(
+                            old.DisplayValue.Trim('\n'),
+                            mine,
+                            theirs,
+                            cancellation
+                        )
                     );
                 }
             }

@@ -232,7 +232,13 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
                 await texts.DeleteText(by, organisation, text, continued: null, EndOfText.Discarded, cancellation);
                 return DeskResponse.Redirect(page, SharedMessages.UnsavedTextErased);
             default:
-                await texts.MoveTextToBin(by, organisation, text, request.ReadLineOrNull("fortsatt", 100), cancellation);
+                await texts.MoveTextToBin(
+                    by,
+                    organisation,
+                    text,
+                    request.ReadLineOrNull("fortsatt", 100),
+                    cancellation
+                );
                 return DeskResponse.Redirect(page, SharedMessages.Discarded);
         }
     }
@@ -266,7 +272,12 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             )
         )
         {
-            var text = await grains.UnsavedTexts.GetText(request.By, request.Context.Organisation, other.Of, cancellation);
+            var text = await grains.UnsavedTexts.GetText(
+                request.By,
+                request.Context.Organisation,
+                other.Of,
+                cancellation
+            );
             if (
                 text?.Fields.Where(FormOrigin.IsChanged)
                     .All(field =>

@@ -116,7 +116,9 @@ public class TellingTheTruthForAYear
         var plan = course.Plan;
         var selection = AgendaSelection.Coming(today) with { Centres = [new(course.Centre)], WithoutCancelled = true };
         var agenda = (
-            await gateway.Services.GetRequiredService<IGrainFactory>().AgendaQueries.ListOccurrences(selection, null, 100, default)
+            await gateway
+                .Services.GetRequiredService<IGrainFactory>()
+                .AgendaQueries.ListOccurrences(selection, null, 100, default)
         ).Items;
         Assert.Equal(plan.Coming(today), agenda.Select(it => it.Day));
         Assert.Equal(

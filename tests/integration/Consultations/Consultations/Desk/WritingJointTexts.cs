@@ -34,7 +34,9 @@ public class WritingJointTexts(RunningGateway gateway)
         }
 
         await outsider.Post($"{text}/centres/{former}/decline", null).IsProblem(404, "consultation.not_found");
-        await outsider.Patch($"{text}/submission", new { eraseEarlier = true }, ("If-Match", "*")).IsProblem(404, "consultation.not_found");
+        await outsider
+            .Patch($"{text}/submission", new { eraseEarlier = true }, ("If-Match", "*"))
+            .IsProblem(404, "consultation.not_found");
         var printed = await Submit(text, (lead, "sign"), (critic, "dissent"));
 
         Assert.DoesNotContain(critic, printed.Said(), StringComparison.Ordinal);

@@ -67,7 +67,9 @@ public class SigningInByMail(AgeingSessions gateway)
         using var kari = await StaffMember.CreateWithAddress(gateway);
         SignInMailRequest request = new(kari.Inbox.Address, Page: null);
 
-        await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Grains.SignInMail.SendSignInLinks(Caller.Public, request, default)));
+        await Task.WhenAll(
+            Enumerable.Range(0, 8).Select(_ => Grains.SignInMail.SendSignInLinks(Caller.Public, request, default))
+        );
         var link = await kari.Inbox.WaitForNextLink();
 
         Assert.Empty(await kari.Inbox.RequestLinks());
@@ -84,7 +86,9 @@ public class SigningInByMail(AgeingSessions gateway)
         var first = await kari.Inbox.WaitForNext();
         gateway.Clock.Now += TimeSpan.FromMinutes(13.5);
 
-        await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Grains.SignInMail.SendSignInLinks(Caller.Public, request, default)));
+        await Task.WhenAll(
+            Enumerable.Range(0, 8).Select(_ => Grains.SignInMail.SendSignInLinks(Caller.Public, request, default))
+        );
         var second = await kari.Inbox.WaitForNext();
 
         Assert.NotEqual(first.Id, second.Id);

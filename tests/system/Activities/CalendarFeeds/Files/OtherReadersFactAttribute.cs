@@ -1,4 +1,3 @@
-
 namespace NetworkBackend.Tests.CalendarFeeds.Files;
 
 /// <summary>A test that needs python3-icalendar and khal, and is left out with a word where they are not.</summary>

@@ -43,11 +43,7 @@ internal sealed class AttendanceDownloads(IGrainFactory grains) : IDeskSection
         && (
             await grains
                 .Activity(id)
-                .GetCertificate(
-                    request.By,
-                    new CertificateQuery(registrationId, ActivityFileFormat.Docx),
-                    cancellation
-                )
+                .GetCertificate(request.By, new CertificateQuery(registrationId, ActivityFileFormat.Docx), cancellation)
         ).Value
             is { } file
             ? DeskResponse.WordDocument(file.Content)

@@ -40,7 +40,9 @@ public sealed record AffectedPeople(
             ? []
             : (await grains.Activity(activity.Id).ReadAllRegistrations(request.By, cancellation)).OrEmpty();
         RegistrationView[] people = [.. allRegistrations.IntersectBy(affected.Select(it => it.Id), it => it.Id)];
-        var hasMail = (await grains.NotificationSettings.GetMailPreferences(request.By, request.Organisation, cancellation)).IsAvailable;
+        var hasMail = (
+            await grains.NotificationSettings.GetMailPreferences(request.By, request.Organisation, cancellation)
+        ).IsAvailable;
         var mailed = affected.Where(it => hasMail && it.HasEmail).Select(it => it.Id).ToHashSet();
         var undelivered = await grains.NotificationSettings.ListUndeliveredMail([.. mailed], cancellation);
         mailed.ExceptWith(undelivered.Select(it => it.Registration));

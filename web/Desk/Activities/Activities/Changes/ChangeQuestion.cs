@@ -59,7 +59,11 @@ public sealed record ChangeQuestion(string FormPath, ImmutableArray<AffectedPeop
         CancellationToken cancellation
     )
     {
-        var affected = await request.Context.Grains.AgendaQueries.PreviewAffectedActivities(request.By, planned, cancellation);
+        var affected = await request.Context.Grains.AgendaQueries.PreviewAffectedActivities(
+            request.By,
+            planned,
+            cancellation
+        );
         List<AffectedPeople> people = [];
         foreach (var (activity, participants) in affected.Where(it => !it.Participants.IsEmpty))
         {

@@ -115,7 +115,8 @@ internal sealed class ActivityEditPages(
 
     /// <summary>An empty form, or one for a date of an offering that needs seats.</summary>
     private async Task<DeskResponse> ShowNew(DeskRequest request, CancellationToken cancellation) =>
-        request.Context.IsMember && (await grains.NetworkQueries.ListOpenForNews(request.Organisation, cancellation)).IsEmpty
+        request.Context.IsMember
+        && (await grains.NetworkQueries.ListOpenForNews(request.Organisation, cancellation)).IsEmpty
             ? await renderer.RenderDeskPage<NoOpenNetworkPage>(request.Context)
             : await Show(await OfferingDateActivity.PrefillForm(grains, request, cancellation), cancellation);
 

@@ -182,7 +182,12 @@ internal static class ActivityForm
             };
         }
 
-        var reason = Field.ForDeclaredText(ScheduleChangeFields.Reason, words.LastReason, "siste-grunn", activity?.Reason);
+        var reason = Field.ForDeclaredText(
+            ScheduleChangeFields.Reason,
+            words.LastReason,
+            "siste-grunn",
+            activity?.Reason
+        );
         var kinds = Field.EnumOptions<ActivityKind>(at.Site.Words.DisplayName);
         var shares =
             from centre in activity is null ? [] : ActivitySeats.CentresWithShareField(activity)

@@ -64,7 +64,11 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm submitted)
             return PlaceDoubt.None;
         }
 
-        return await Request.Context.Grains.AgendaQueries.GetPlaceWarning(location, submitted.Profile.Place, cancellation);
+        return await Request.Context.Grains.AgendaQueries.GetPlaceWarning(
+            location,
+            submitted.Profile.Place,
+            cancellation
+        );
     }
 
     /// <summary>What staff have to correct, in the order of the form; empty for nothing.</summary>

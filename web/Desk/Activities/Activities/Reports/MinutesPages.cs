@@ -25,12 +25,8 @@ public sealed record MinutesFormModel(
 ) : IReportFormModel;
 
 /// <summary>The pages of minutes and group work.</summary>
-internal sealed class MinutesPages(
-    IGrainFactory grains,
-    PageRenderer renderer,
-    FormEditor editor,
-    ReportWriter reports
-) : IDeskSection
+internal sealed class MinutesPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor, ReportWriter reports)
+    : IDeskSection
 {
     private const string Minutes = "tekst";
 

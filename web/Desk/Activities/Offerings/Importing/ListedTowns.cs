@@ -19,7 +19,8 @@ internal static class ListedTowns
         CancellationToken cancellation
     )
     {
-        Task<OpeningStatusesNearPlace?> Ask(string text) => grains.OpeningHoursQueries.ListNearPlace(text, request.Context.Site.Now, cancellation);
+        Task<OpeningStatusesNearPlace?> Ask(string text) =>
+            grains.OpeningHoursQueries.ListNearPlace(text, request.Context.Site.Now, cancellation);
         int? Distance(OpeningStatusesNearPlace? from) =>
             from?.Doors.FirstOrDefault(it => it.Centre == request.Organisation)?.Distance;
 

@@ -63,7 +63,9 @@ internal sealed class ChangeList(IGrainFactory grains, PageRenderer renderer) : 
             ChosenKeys = [.. ReadTicks(request), .. ReadKeysAnswered(request, Replace)],
             KeysKeepingBoth = [.. ReadKeysAnswered(request, KeepBoth)],
         };
-        var reviewed = await grains.Consultation(model.Consultation.Id).PreviewSectionEdit(request.By, edit, cancellation);
+        var reviewed = await grains
+            .Consultation(model.Consultation.Id)
+            .PreviewSectionEdit(request.By, edit, cancellation);
         return await reviewed.Then(it => Choose(request, model, it, text));
     }
 

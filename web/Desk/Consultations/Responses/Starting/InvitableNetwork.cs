@@ -16,7 +16,10 @@ internal sealed record InvitableNetwork(NetworkId Id, ImmutableArray<Organisatio
         CancellationToken cancellation
     )
     {
-        var memberships = await at.Grains.NetworkQueries.ListMembershipsOfOrganisation(at.Organisation!.Value, cancellation);
+        var memberships = await at.Grains.NetworkQueries.ListMembershipsOfOrganisation(
+            at.Organisation!.Value,
+            cancellation
+        );
         var ownNetworks = memberships.Where(it => it.State == MembershipState.Active).Select(it => it.Network);
         var running = at.Site.Networks.Where(it => !it.IsClosed).Select(it => it.Id);
         var networks = await LoadWithOtherCentres(at, ownNetworks.Intersect(running), cancellation);
