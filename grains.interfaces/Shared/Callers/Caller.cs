@@ -143,6 +143,9 @@ public sealed partial record Command(Caller By, string Id, string Fingerprint, l
     [Id(1)]
     public bool IsFromDesk { get; init; }
 
+    /// <summary>A command that the server gives itself. No request lies behind it, so it has no fingerprint.</summary>
+    public static Command Internal(Caller by, string id) => new(by, id, Fingerprint: "");
+
     /// <summary>A further command that this one causes. It is repeated with it, and expects no version.</summary>
     public Command Step(string name) => this with { Id = $"{Id}:{name}", Expected = null };
 }

@@ -81,7 +81,10 @@ internal sealed partial class ActivityGrain(
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
         var now = Clock.Now();
         await RenewUnsentOffers(now, cancellation);
-        Command command = new(Caller.System, $"{Id}:due@{Journal.LastCommit.Version}", "") { IsExpiry = true };
+        var command = Command.Internal(Caller.System, $"{Id}:due@{Journal.LastCommit.Version}") with
+        {
+            IsExpiry = true,
+        };
         var expected = RegistrantErasure.Of(Committed.ApplyDueChanges(now));
         var messages = expected.ErasesEverybody ? await TextHistory.FindMessages(cancellation) : [];
         await Execute(
@@ -114,7 +117,7 @@ internal sealed partial class ActivityGrain(
             .. registered.Except(await registrants.RegistrationsNotErased(Id, cancellation)),
         ];
         await Execute(
-            new Command(Caller.System, $"{Id}:erased@{version}", ""),
+            Command.Internal(Caller.System, $"{Id}:erased@{version}"),
             it => it.Bookings.ReleaseSeatsOfErased(erased, Clock.Now()),
             cancellation,
             CommandOptions.SkipsEmptyCommand

@@ -39,7 +39,7 @@ internal sealed class EvaluationGrain(
         CancellationToken cancellation
     ) =>
         await Execute(
-            new Command(by, $"evaluation:{Id}:ask", ""),
+            Command.Internal(by, $"evaluation:{Id}:ask"),
             it => it.OpenDefaultIfEnoughAttended(standing, activity, Clock.Now()),
             cancellation,
             CommandOptions.SkipsEmptyCommand
@@ -149,7 +149,7 @@ internal sealed class EvaluationGrain(
 
     protected override Task RecordDueEvents(CancellationToken cancellation) =>
         Execute(
-            new Command(Caller.System, $"evaluation:{Id}:due@{Journal.LastCommit.Version}", ""),
+            Command.Internal(Caller.System, $"evaluation:{Id}:due@{Journal.LastCommit.Version}"),
             (evaluation, access) => evaluation.CloseIfDue(access, Id, Clock.Now()),
             cancellation,
             CommandOptions.SkipsEmptyCommand

@@ -45,7 +45,7 @@ internal sealed partial class ConsultationGrain(
     protected override Task RecordDueEvents(CancellationToken cancellation)
     {
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
-        Command command = new(Caller.System, $"{Id}:due@{Journal.LastCommit.Version}", "");
+        var command = Command.Internal(Caller.System, $"{Id}:due@{Journal.LastCommit.Version}");
         return Execute(command, it => it.ApplyDueSteps(Clock.Now()), cancellation, CommandOptions.SkipsEmptyCommand);
     }
 
@@ -59,7 +59,7 @@ internal sealed partial class ConsultationGrain(
         // After an upgrade, a command can come before the first sweep.
         if (TimetableConversion.IsDue(Committed))
         {
-            Command converting = new(Caller.System, $"{Id}:convert@{Journal.LastCommit.Version}", "");
+            var converting = Command.Internal(Caller.System, $"{Id}:convert@{Journal.LastCommit.Version}");
             await base.AppendDecision(converting, Convert, CommandOptions.SkipsEmptyCommand, cancellation);
         }
 

@@ -190,7 +190,7 @@ internal sealed partial class HearingWatch(
             NotesDue = dates.NotesDue,
         };
         var id = DeriveConsultationId(hearing.PageUrl);
-        Command command = new(Caller.System, $"hearing:{id}", "");
+        var command = Command.Internal(Caller.System, $"hearing:{id}");
         var discovered = await GrainFactory.Consultation(id).Create(command, consultation, cancellation);
         return discovered.Refusal?.Kind switch
         {
@@ -219,7 +219,7 @@ internal sealed partial class HearingWatch(
 
         if (view.Profile.IsCancelled != hearing.IsCancelled)
         {
-            Command command = new(Caller.System, $"hearing:{view.Id}:status:{view.Revision}", "");
+            var command = Command.Internal(Caller.System, $"hearing:{view.Id}:status:{view.Revision}");
             await GrainFactory.Consultation(view.Id).SetCancelled(command, hearing.IsCancelled, cancellation);
         }
     }
@@ -259,7 +259,7 @@ internal sealed partial class HearingWatch(
         }
 
         var change = dates.ChangeForMovedDates(seenHearing.LastListedDates, Clock.Now());
-        Command command = new(Caller.System, $"hearing:{view.Id}:dates:{view.Revision}:{Clock.Now():O}", "");
+        var command = Command.Internal(Caller.System, $"hearing:{view.Id}:dates:{view.Revision}:{Clock.Now():O}");
         var moved = await GrainFactory.Consultation(view.Id).Edit(command, null, change, cancellation);
         if (moved.Succeeded)
         {

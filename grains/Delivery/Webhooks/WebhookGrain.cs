@@ -334,7 +334,7 @@ internal sealed partial class WebhookGrain(
         };
         if (code is not null)
         {
-            Command command = new(Caller.System, $"webhook:{Id}:{code}@{Journal.LastCommit.Version}", "");
+            var command = Command.Internal(Caller.System, $"webhook:{Id}:{code}@{Journal.LastCommit.Version}");
             await Execute(command, it => it.Disable(code), CancellationToken.None);
             return false;
         }

@@ -91,7 +91,7 @@ internal sealed class PictureGrain(
         {
             var context = await LoadContext(by, isRemoved: false, cancellation);
             var outcome = await Execute(
-                new Command(by, $"{Id}:caption:{Guid.CreateVersion7():N}", Fingerprint: ""),
+                Command.Internal(by, $"{Id}:caption:{Guid.CreateVersion7():N}"),
                 picture => picture.Describe(context, caption, storedCaption: caption),
                 cancellation,
                 CommandOptions.SkipsEmptyCommand
@@ -241,7 +241,7 @@ internal sealed class PictureGrain(
     {
         var context = await LoadContext(Caller.System, isRemoved: true, cancellation);
         var isCopy = await FindOwnErasedPhoto(cancellation) is not null;
-        Command command = new(Caller.System, $"{Id}:erased", Fingerprint: "");
+        var command = Command.Internal(Caller.System, $"{Id}:erased");
         var outcome = await Execute(command, picture => picture.RemoveAfterErasure(context, isCopy), cancellation);
         return outcome.Succeeded;
     }

@@ -51,10 +51,9 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
     /// <returns>The position in the event log.</returns>
     public async Task<long> RemoveExpiredPins(FeedId feed, CancellationToken cancellation)
     {
-        Command command = new(
+        var command = Command.Internal(
             Caller.System,
-            $"{feed}:pins@{(await entries.ReadVersionAndCount(feed, cancellation)).Version}",
-            ""
+            $"{feed}:pins@{(await entries.ReadVersionAndCount(feed, cancellation)).Version}"
         );
         var outcome = await DecideAndRecord(
             feed,

@@ -41,7 +41,7 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
         Caller editor = new(Person: null, owner, Role.Editor, Scopes: [], Key: null);
         foreach (var copy in copies.Where(it => it.TextWrittenBy != PostWriter.Staff && it.View.Owner == owner))
         {
-            Command command = new(editor, $"{IntakeCommands}{owner}:reconcile:{Guid.CreateVersion7()}", "");
+            var command = Command.Internal(editor, $"{IntakeCommands}{owner}:reconcile:{Guid.CreateVersion7()}");
             var outcome = await EraseWithdrawOrMergeCopy(
                 command with
                 {

@@ -103,7 +103,7 @@ internal sealed class PictureCopier(
         {
             // An update that takes nothing new still loses words that its original has dropped.
             var caption = stored with { Alt = owner.TakesNewPictures ? alt : "" };
-            Command command = new(Caller.System, $"source:picture:{copy.Id}:{Guid.CreateVersion7()}", "");
+            var command = Command.Internal(Caller.System, $"source:picture:{copy.Id}:{Guid.CreateVersion7()}");
             await picture.SetCaption(command, caption, CancellationToken.None);
         }
 
@@ -153,7 +153,7 @@ internal sealed class PictureCopier(
         var stored = await picture.Get(CancellationToken.None);
         if (!stored.Succeeded && owner.TakesNewPictures)
         {
-            Command command = new(Caller.System, $"source:picture:{id}", "");
+            var command = Command.Internal(Caller.System, $"source:picture:{id}");
             stored = await picture.Store(command, centre, new PictureCaption(""), files, CancellationToken.None);
         }
 

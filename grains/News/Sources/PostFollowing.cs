@@ -95,7 +95,7 @@ internal sealed class PostFollowing(
         foreach (var update in updates)
         {
             // The id is new each time, because a post can leave, return and leave again.
-            Command command = new(by, $"source:withdraw:{update}:{Guid.CreateVersion7()}", Fingerprint: "");
+            var command = Command.Internal(by, $"source:withdraw:{update}:{Guid.CreateVersion7()}");
             await grains.NewsImport(centre).WithdrawItem(command, update, areComments, cancellation);
         }
     }

@@ -96,7 +96,8 @@ internal sealed partial class SourceGrain(
         var outcome = await Execute(command, it => it.ReviewPosts(command.By, answer, live), ToView, cancellation);
         if (outcome.Succeeded && answer.Withdraws)
         {
-            await following.WithdrawReviewed(command.By, Committed, live, cancellation);
+            // Not the caller's token: the review is recorded, so a browser that leaves must not keep posts published.
+            await following.WithdrawReviewed(command.By, Committed, live, CancellationToken.None);
         }
 
         return outcome;
@@ -363,7 +364,7 @@ internal sealed partial class SourceGrain(
     /// </summary>
     private async Task ApplyPollResult(PollOutcome attempt)
     {
-        Command command = new(Caller.System, $"source:{Id}:judged@{Journal.LastCommit.Version}", "");
+        var command = Command.Internal(Caller.System, $"source:{Id}:judged@{Journal.LastCommit.Version}");
         var outcome = await Execute(
             command,
             source => source.RecordPollResult(attempt),

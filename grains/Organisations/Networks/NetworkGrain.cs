@@ -21,13 +21,11 @@ internal sealed class NetworkGrain(IJournal<Network, NetworkEvent> journal, Netw
     )
     {
         var context = await LoadContext(command.By, profile, cancellation);
-        return await Execute(
-            command,
-            it => it.Put(command.By, Id, profile, context),
-            ToView,
-            cancellation,
-            CommandOptions.WaitsForOutbox
-        );
+        var outcome = await Execute(command, it => it.Put(command.By, Id, profile, context), ToView, cancellation);
+
+        // Without a time limit, because the founder can do nothing in the network before the message is delivered.
+        await DispatchOutbox(cancellation);
+        return outcome;
     }
 
     public async Task<Outcome<NetworkView>> Get(CancellationToken cancellation)
@@ -55,7 +53,7 @@ internal sealed class NetworkGrain(IJournal<Network, NetworkEvent> journal, Netw
 
     private async Task MakeFounderCoordinator()
     {
-        Command command = new(Caller.System, $"network:{Id}:founder", Fingerprint: "");
+        var command = Command.Internal(Caller.System, $"network:{Id}:founder");
         var membership = GrainFactory.Membership(Id, Committed.Founder!.Value);
         var synced = await membership.Sync(command, MembershipView.Coordinator, since: null, CancellationToken.None);
         if (synced.Code is { } code)

@@ -36,16 +36,10 @@ internal static class RemovedNetworks
         TEvent acknowledged
     )
     {
-        var erasure = ErasedTexts.DeleteReplacedStatements(
-            stream,
-            allNetworks.Where(it => it.Network == network).ReasonHashes()
-        );
-        if (erasure.IsEmpty)
-        {
-            return Decision.AlreadySo;
-        }
-
-        return new([acknowledged], Refusal: null) { Statements = erasure };
+        string[] hashes = [.. allNetworks.Where(it => it.Network == network).ReasonHashes()];
+        return hashes is []
+            ? Decision.AlreadySo
+            : Decision.Of(acknowledged).Writing(ErasedTexts.DeleteSideTextsStatements(stream, hashes));
     }
 
     public static IEnumerable<Removal> NewRemovals(

@@ -91,7 +91,7 @@ internal sealed class HoursGrain(
     {
         // One version of the centre can bring two messages: what the profile has anew, and what staff have confirmed.
         var id = $"hours:{Id}:follow@{changed.CentreVersion}:{changed.Telephone}:{changed.Address}";
-        Command command = new(Caller.System, id, "");
+        var command = Command.Internal(Caller.System, id);
         return Execute(command, it => it.FollowContact(changed), cancellation, CommandOptions.SkipsEmptyCommand);
     }
 

@@ -101,6 +101,7 @@ internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, 
 
     /// <summary>
     /// Continues with a decision that follows these events, in the same transaction. A refusal of either refuses both.
+    /// <see cref="SharedEvents"/> are added afterwards, because they follow from all events.
     /// </summary>
     public Decision<TEvent> Then(Func<ImmutableArray<TEvent>, Decision<TEvent>> next)
     {
@@ -110,7 +111,7 @@ internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, 
         }
 
         var second = next(Events);
-        if (second.Refusal is not null)
+        if (second.Refusal is not null || second.Preparation is not null)
         {
             return second;
         }
@@ -121,6 +122,7 @@ internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, 
             Texts = Texts.AddRange(second.Texts),
             Erasures = Erasures.AddRange(second.Erasures),
             Statements = Statements.AddRange(second.Statements),
+            EventsWhoseWordsAreKept = EventsWhoseWordsAreKept.AddRange(second.EventsWhoseWordsAreKept),
             RemovesSnapshot = RemovesSnapshot || second.RemovesSnapshot,
             ReasonToEraseEarlierVersions = ReasonToEraseEarlierVersions ?? second.ReasonToEraseEarlierVersions,
         };

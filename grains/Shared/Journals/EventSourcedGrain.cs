@@ -143,7 +143,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         ErasureSearch<TState, TEvent>? erasure = null
     )
     {
-        erasure ??= SearchForEarlierVersionsIfAsked(command, decide, cancellation);
+        erasure ??= SearchForEarlierVersions(command, decide, cancellation);
         var outcome = erasure is null
             ? await Commit(command, decide, options, cancellation)
             : await PlanAndCommit(command, decide, erasure, options, cancellation);
@@ -251,8 +251,8 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         return erasure.Contended ?? throw StorageException.Contended();
     }
 
-    /// <summary>The definition's search, if the decision says that earlier versions are erased.</summary>
-    private ErasureSearch<TState, TEvent>? SearchForEarlierVersionsIfAsked(
+    /// <summary>The definition's search, which finds nothing unless the decision asks for it; null without one.</summary>
+    private ErasureSearch<TState, TEvent>? SearchForEarlierVersions(
         Command command,
         Func<TState, Decision<TEvent>> decide,
         CancellationToken cancellation
@@ -263,13 +263,17 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
             return null;
         }
 
-        var reason = decide(Committed).ReasonToEraseEarlierVersions;
-        return reason is null ? null : new(Plan, BasisOf: it => it!);
+        return new(Plan, BasisOf: it => it!);
 
-        Task<Decision<TEvent>> Plan(TState before, ImmutableArray<TEvent> events)
+        async Task<Decision<TEvent>> Plan(TState before, ImmutableArray<TEvent> events)
         {
+            if (decide(before).ReasonToEraseEarlierVersions is not { } reason)
+            {
+                return Decision.AlreadySo;
+            }
+
             var after = events.Aggregate(before, Definition.With);
-            return planner.Plan(journal, new(command, events, after, reason, Services.Clock.Now()), cancellation);
+            return await planner.Plan(journal, new(command, events, after, reason, Services.Clock.Now()), cancellation);
         }
     }
 

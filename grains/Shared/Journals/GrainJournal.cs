@@ -76,18 +76,25 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent>
                 command.By,
                 decision.Events.IsDefault ? [] : decision.Events
             );
-            if (!decision.Statements.Any(it => it.ErasesTextWithHash is not null))
+            if (!decision.Statements.Any(it => it.ErasesFieldTexts))
             {
                 return decision;
             }
 
             if (eraseCopies is null)
             {
-                return Decision<TEvent>.After(async () => eraseCopies = await _copies.ReadCopies(Stream, cancellation));
+                return Decision<TEvent>.After(ReadCopies);
             }
 
             var keptPayloads = decision.EventsWhoseWordsAreKept.Select(EventJson<TEvent>.Write);
             return decision.Writing(eraseCopies(decision.Texts, decision.Statements, keptPayloads));
+        }
+
+        async Task ReadCopies()
+        {
+            // The text that is erased can belong to a command that is still being written.
+            await WaitForCommitsInFlight(cancellation);
+            eraseCopies = await _copies.ReadCopies(Stream, cancellation);
         }
     }
 

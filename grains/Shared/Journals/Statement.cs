@@ -32,6 +32,14 @@ internal sealed record Statement(string Sql, ImmutableArray<object?> Values, str
     public Func<string, bool>? ErasesTextWithHash { get; init; }
 
     /// <summary>
+    /// True if the erased text is no field of the item, but a file or another organisation's reason. Unsaved forms then
+    /// keep its words, and <c>erased.log</c> lists the text itself instead of the steps of an edit.
+    /// </summary>
+    public bool IsSideText { get; init; }
+
+    public bool ErasesFieldTexts => ErasesTextWithHash is not null && !IsSideText;
+
+    /// <summary>
     /// True for upserts that overwrite a whole row, whose key is the first value. An append runs only the last one for
     /// each row.
     /// </summary>

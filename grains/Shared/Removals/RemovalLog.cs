@@ -52,7 +52,7 @@ internal sealed class RemovalLog<TState, TEvent>(
                 return decision with { Statements = RemovalRows.WithoutErasureLogging(decision.Statements) };
             }
 
-            var deletesTexts = edited is not null && decision.Statements.Any(it => it.ErasesTextWithHash is not null);
+            var deletesTexts = edited is not null && decision.Statements.Any(it => it.ErasesFieldTexts);
             decision = deletesTexts ? WithoutLoggingOfDeletedTexts(decision) : decision;
             if (ReferenceEquals(before, definition.InitialState))
             {
@@ -153,7 +153,7 @@ internal sealed class RemovalLog<TState, TEvent>(
     /// <summary>The steps of an edit are logged instead, because a restore brings back texts with other hashes.</summary>
     private static Decision<TEvent> WithoutLoggingOfDeletedTexts(Decision<TEvent> decision)
     {
-        var deletesTexts = decision.Statements.ToLookup(it => it.ErasesTextWithHash is not null);
+        var deletesTexts = decision.Statements.ToLookup(it => it.ErasesFieldTexts);
         return decision with
         {
             Statements = [.. deletesTexts[false], .. RemovalRows.WithoutErasureLogging([.. deletesTexts[true]])],

@@ -66,9 +66,7 @@ internal static class ErasedTexts
             ErasesTextWithHash = hashes.Contains,
         };
 
-    /// <summary>
-    /// Deletes texts that others have replaced. No event lists them, so the same words can be written again.
-    /// </summary>
+    /// <inheritdoc cref="TextErasure.Deletion"/>
     public static ImmutableArray<Statement> DeleteReplacedStatements(string stream, IEnumerable<string> hashes) =>
         [
             .. from some in hashes.Distinct().Chunk(HashesPerStatement)
@@ -84,7 +82,11 @@ internal static class ErasedTexts
             },
         ];
 
-    /// <summary>The same for all texts of a stream but these.</summary>
+    /// <summary>The same for texts that are no field of the item, see <see cref="Statement.IsSideText"/>.</summary>
+    public static IEnumerable<Statement> DeleteSideTextsStatements(string stream, IEnumerable<string> hashes) =>
+        DeleteReplacedStatements(stream, hashes).Select(it => it with { IsSideText = true });
+
+    /// <summary>Deletes all texts of a stream but these.</summary>
     public static Statement DeleteAllExceptStatement(string stream, IEnumerable<string> hashes) =>
         Statements.WithInList(
             "DELETE FROM content WHERE stream = @p0 AND hash NOT IN",

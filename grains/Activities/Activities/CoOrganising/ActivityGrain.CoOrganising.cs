@@ -41,7 +41,7 @@ internal sealed partial class ActivityGrain : IActivityCoOrganising
     {
         // The checks of the system's commands know no closed centres, so the owner is told as of any other leaving.
         var checks = await LoadOrganiserCommandChecks(Caller.System, [], cancellation);
-        Command command = new(Caller.System, $"{Id}:closed-down:{centre}@{Journal.LastCommit.Version}", "");
+        var command = Command.Internal(Caller.System, $"{Id}:closed-down:{centre}@{Journal.LastCommit.Version}");
         var outcome = await Execute(command, Decide, cancellation, CommandOptions.SkipsEmptyCommand);
         if (outcome.Refusal?.Kind == RefusalKind.InProgress)
         {

@@ -69,7 +69,7 @@ internal sealed partial class ActivityGrain : IActivityNotifying
 
     public async Task ExtendSeatOfferDeadline(MailedOffer offer, CancellationToken cancellation)
     {
-        Command command = new(Caller.System, $"{Id}:mailed:{offer.Registration}@{offer.Until.UtcTicks}", "");
+        var command = Command.Internal(Caller.System, $"{Id}:mailed:{offer.Registration}@{offer.Until.UtcTicks}");
         var outcome = await Execute(
             command,
             it => it.AnswerDeadlines.ExtendSeatOffer(offer, Clock.Now()),

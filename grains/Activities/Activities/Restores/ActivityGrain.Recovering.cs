@@ -46,7 +46,7 @@ internal sealed partial class ActivityGrain
         CancellationToken cancellation
     )
     {
-        Command command = new(Caller.System, $"{Id}:{step}@{Journal.LastCommit.Version}", "");
+        var command = Command.Internal(Caller.System, $"{Id}:{step}@{Journal.LastCommit.Version}");
         var outcome = await Execute(command, decide, cancellation, CommandOptions.SkipsEmptyCommand);
         if (!outcome.Succeeded)
         {

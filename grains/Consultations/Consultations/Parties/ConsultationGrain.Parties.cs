@@ -61,7 +61,7 @@ internal sealed partial class ConsultationGrain : IConsultationParties
 
     public Task InheritLead(OrganisationId closed, OrganisationId successor, CancellationToken cancellation)
     {
-        Command command = new(Caller.System, $"{Id}:inherit:{closed}@{Journal.LastCommit.Version}", "");
+        var command = Command.Internal(Caller.System, $"{Id}:inherit:{closed}@{Journal.LastCommit.Version}");
         return Execute(
             command,
             it => it.Response.InheritLead(closed, successor),

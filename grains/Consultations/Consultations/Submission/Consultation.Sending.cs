@@ -142,7 +142,7 @@ internal sealed partial record Consultation
         Decision<ConsultationEvent> decision,
         string stream,
         IEnumerable<string> hashes
-    ) => decision.Writing(ErasedTexts.DeleteReplacedStatements(stream, hashes));
+    ) => decision.Writing(ErasedTexts.DeleteSideTextsStatements(stream, hashes));
 
     private bool IsSenderOfFixedFile(Caller by) =>
         Response.FixedFile is not null && by.MayEditFor(Response.Lead) && by.MaySubmitResponses();

@@ -73,7 +73,7 @@ internal sealed partial record JointResponse
                 {
                     Centres = Parties,
                     Verdicts,
-                    Amendments.Open,
+                    OpenAmendments = Amendments.Open,
                     Text = CurrentSections.Select(it => it.Hash),
                 }
             )

@@ -29,7 +29,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
 
     public async Task<bool> RemoveDeletedPicture(PictureId picture, CancellationToken cancellation)
     {
-        Command command = new(Caller.System, $"{Id}:forget:{picture}", Fingerprint: "");
+        var command = Command.Internal(Caller.System, $"{Id}:forget:{picture}");
         var erasure = erasures.ForDeletedPicture(picture, cancellation);
         var outcome = await Execute(
             command,
@@ -168,7 +168,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
 
             for (var revision = copy.Revision; revision > 0; revision--)
             {
-                Command command = new(update.SystemEditor, $"{Id}:erase-copy:{Guid.CreateVersion7()}", Fingerprint: "");
+                var command = Command.Internal(update.SystemEditor, $"{Id}:erase-copy:{Guid.CreateVersion7()}");
                 RedactionRequest redaction = new(revision, [], "Noe er slettet fra saken som denne er en kopi av.");
                 await GrainFactory.Update(copy.Id).RedactRevision(command, redaction, CancellationToken.None);
             }

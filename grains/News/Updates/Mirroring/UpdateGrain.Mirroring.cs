@@ -122,7 +122,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         var postHistory = await lookup.LoadPostHistory(Id, cancellation);
         var identity = StoredTextFactory.ToSalted(postHistory.Update.StorableExternalId(externalId));
         var outcome = await Execute(
-            new Command(by, $"{Id}:assign:{Guid.CreateVersion7()}", Fingerprint: ""),
+            Command.Internal(by, $"{Id}:assign:{Guid.CreateVersion7()}"),
             update => update.AssignExternalId(postHistory, identity, derived),
             cancellation,
             CommandOptions.SkipsEmptyCommand

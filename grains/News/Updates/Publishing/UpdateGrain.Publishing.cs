@@ -75,7 +75,7 @@ internal sealed partial class UpdateGrain : IUpdatePublishing
             update.Hashes.Networks,
             cancellation
         );
-        Command command = new(update.SystemEditor, $"{Id}@{update.PublishAt:O}", "");
+        var command = Command.Internal(update.SystemEditor, $"{Id}@{update.PublishAt:O}");
         await Execute(command, (it, _) => it.PublishIfScheduledTimeReached(context, Clock.Now()), cancellation);
     }
 }

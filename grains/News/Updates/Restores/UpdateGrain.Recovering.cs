@@ -92,7 +92,7 @@ internal sealed partial class UpdateGrain
 
         var identity = externalId is null ? null : StoredTextFactory.ToSalted(externalId);
         RemovedPost post = new(owner, context.IsOwnedByMember, source, identity, ending, reason);
-        Command command = new(by, $"{Id}:keep-removed", Fingerprint: "");
+        var command = Command.Internal(by, $"{Id}:keep-removed");
         var outcome = await Execute(
             command,
             it => post.CreatePlaceholder(it, Clock.Now()),

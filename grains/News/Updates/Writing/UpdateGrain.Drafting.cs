@@ -189,7 +189,7 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
 
     private async Task EraseDeletedDraft(Update update, CancellationToken cancellation)
     {
-        Command command = new(update.SystemEditor, $"{Id}@{update.EraseAt:O}", "") { IsExpiry = true };
+        var command = Command.Internal(update.SystemEditor, $"{Id}@{update.EraseAt:O}") with { IsExpiry = true };
         var outcome = await Execute(
             command,
             (it, _) => it.WithdrawForErasureWhenDue(NotRestored, Clock.Now()),

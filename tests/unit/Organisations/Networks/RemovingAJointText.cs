@@ -30,6 +30,7 @@ public class RemovingAJointText
         var erasure = Assert.Single(removed.AcknowledgeNetworkRemoval(editor, network, Stream).Statements);
 
         Assert.True(erasure.ErasesTextWithHash!("hash"));
+        Assert.False(erasure.ErasesFieldTexts);
         Assert.NotNull(
             removed.AcknowledgeNetworkRemoval(editor with { Organisation = new("sagatun") }, network, Stream).Refusal
         );
