@@ -263,10 +263,12 @@ measure_posts() {
   for database in sqlite postgres; do
     folder=$work/posts-$database
     start_server "$folder" "$(new_database "$database" posts)"
-    warm_up posted
-    if [ -n "$against" ]; then
+    if [ -z "$against" ]; then
+      warm_up posted
+    else
       start_other "$(new_database "$database" other)"
-      warm_up posted_by_other
+      # Together, so that both have published for equally long, and neither has been idle.
+      warm_up posted posted_by_other
       in_turn posted posted_by_other
       row "updates published a second against another build, $database" "$here" "the other build: $there" "$(with_spread)"
       stop_baseline
