@@ -112,7 +112,7 @@ internal static class ActivityRefusals
         "This is the key of a browser session from more than 12 hours ago. Sign in again at the desk, or use an API key.");
 
     public static Refusal NoMessage { get; } = new(RefusalKind.Invalid, "activity.no_message", "Write a message. All participants will read it.");
-    public static Refusal NoDoorLink { get; } = new(
+    public static Refusal NoCheckInLink { get; } = new(
         RefusalKind.NotFound, "activity.no_door_link",
         "The link for the door was withdrawn or replaced, or has ended. An organiser makes a new one with `POST …/door-link`.");
     public static Refusal NoSeatsForMode { get; } = new(RefusalKind.Invalid, "shape.no_seats", "Give the number of physical seats.");

@@ -6,6 +6,13 @@ namespace NetworkBackend.Activities;
 /// <summary>The views of an activity and its registrations, depending on the caller's permissions.</summary>
 internal static class ActivityViews
 {
+    /// <summary>Null for an unlisted activity, unless the caller works for one of its organisers.</summary>
+    public static ActivityView? HideIfUnlisted(ActivityView? view, Activity activity, Caller by)
+    {
+        var isHidden = view is { IsUnlisted: true } && !activity.OwnerAndAcceptedCentres.Any(by.MayReadFor);
+        return isHidden ? null : view;
+    }
+
     public static ActivityView Of(ActivityId id, Activity activity, string? reason, Caller by) =>
         new(
             Id: id,

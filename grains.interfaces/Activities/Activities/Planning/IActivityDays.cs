@@ -11,7 +11,7 @@ public interface IActivityDays : IGrainWithStringKey
     /// returns only with all its days.
     /// </remarks>
     [Alias("set-days")]
-    Task<Refusal?> SetDays(Command command, DayChange change, CancellationToken cancellation);
+    Task<Refusal?> CancelOrRestoreDays(Command command, DayChange change, CancellationToken cancellation);
 
     /// <summary>
     /// Says that days take place although the owner's house is closed. Before the closing is saved, this notifies

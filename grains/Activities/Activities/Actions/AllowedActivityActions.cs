@@ -46,9 +46,9 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
             ActivityAction.OpenSignUp => HasEffect(activity.OpenRegistration(By, basedOn: null, now)),
             ActivityAction.EnterHours => !activity.Schedule.IsPast(now)
                 && activity.OpenRegistration(By, basedOn: null, now).Refusal == ActivityRefusals.NeedsTimes,
-            ActivityAction.Cancel => CanReshape(ActivityShape.Cancelled, ActivityHaltState.Cancelled),
-            ActivityAction.Postpone => CanReshape(ActivityShape.Postponed, ActivityHaltState.Postponed),
-            ActivityAction.Resume => CanReshape(
+            ActivityAction.Cancel => CanChangeTo(ActivityShape.Cancelled, ActivityHaltState.Cancelled),
+            ActivityAction.Postpone => CanChangeTo(ActivityShape.Postponed, ActivityHaltState.Postponed),
+            ActivityAction.Resume => CanChangeTo(
                 Enum.Parse<ActivityShape>(activity.Format.ToString()),
                 ActivityHaltState.None
             ),
@@ -56,7 +56,7 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
                 && activity.SignUps.CheckSignUpIsOpen(By, now) is null
                 && ClosedOrganisers.CheckTakesParticipants(activity, IsOwnerClosed, now) is null,
             ActivityAction.SendMessage => activity.SendMessageToParticipants(By, AnyText, now).Refusal is null,
-            ActivityAction.MakeDoorLink => activity.Door.MakeDoorLink(By, AnyText, now).Refusal is null,
+            ActivityAction.MakeDoorLink => activity.CheckIn.CreateCheckInLink(By, AnyText, now).Refusal is null,
             ActivityAction.Report => CanPublishReport(),
             ActivityAction.Copy => CanCopy(),
             ActivityAction.RemoveOrganiser => OrganiserRemovals.CheckIsOwner(activity, By) is null,
@@ -70,7 +70,7 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
         HasEffect(activity.AnswerInAllRoles(By, organisation, agrees, checks.Venues, now));
 
     /// <summary>Leaves out the rules about networks and venues, which the same request can satisfy.</summary>
-    private bool CanReshape(ActivityShape shape, ActivityHaltState result)
+    private bool CanChangeTo(ActivityShape shape, ActivityHaltState result)
     {
         if (activity.HaltState == result)
         {
@@ -86,14 +86,18 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
             Unanswered.Keep,
             AnyText
         );
-        var decision = activity.Reshape(By, basedOn: null, change, AnyText, now, checks.Venues);
+        var decision = activity.DecideScheduleChange(By, basedOn: null, change, AnyText, now, checks.Venues);
         return decision.RefuseIfCentreClosed(checks.ClosedCentreIds, activity.OrganisationsJoining).Refusal is null;
     }
 
     /// <summary>The same request can bring the times and the network, but not the consent of a host.</summary>
     private bool CanPublish()
     {
-        var decision = checks.EnforceAndAddNotifications(activity, activity.Confirm(By, basedOn: null, now), now);
+        var decision = checks.EnforceAndAddNotifications(
+            activity,
+            activity.ConfirmAndPublish(By, basedOn: null, now),
+            now
+        );
         return decision.Refusal is null
             || decision.Refusal == ActivityRefusals.NeedsTimes
             || decision.Refusal == MemberActivityRefusals.NoNetwork;

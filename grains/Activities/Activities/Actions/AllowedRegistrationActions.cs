@@ -36,9 +36,7 @@ internal sealed class AllowedRegistrationActions(Activity activity, Caller by, D
             RegistrationAction.CheckIn => HasEffect(
                 activity.Attendance.RecordAttendance(by, registration.Id, now, day)
             ),
-            RegistrationAction.UndoCheckIn => HasEffect(
-                activity.Attendance.TakeBackAttendance(by, registration.Id, day)
-            ),
+            RegistrationAction.UndoCheckIn => HasEffect(activity.Attendance.RevertAttendance(by, registration.Id, day)),
             _ => false,
         };
 

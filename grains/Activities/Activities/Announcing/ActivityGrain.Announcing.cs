@@ -58,13 +58,13 @@ internal sealed partial class ActivityGrain : IActivityAnnouncing
 
         var networks = GrainFactory.NetworkQueries;
         var ofOwner = await networks.ListOpenForNews(activity.Owner, cancellation);
-        if (activity.IsOwnedByMember || by.Organisation is not { } centre || centre == activity.Owner)
+        if (NameableNetworks.FindCentreThatAddsItsOwn(activity, by) is not { } centre)
         {
             return ofOwner;
         }
 
         var others = (await networks.ListOpenForNews(centre, cancellation)).RemoveRange(ofOwner);
         var standings = others.IsEmpty ? [] : await networks.ListStandings(others, centre, cancellation);
-        return [.. ofOwner, .. standings.Where(it => it.Coordinates).Select(it => it.Id)];
+        return NameableNetworks.ForCoOrganiser(ofOwner, standings);
     }
 }

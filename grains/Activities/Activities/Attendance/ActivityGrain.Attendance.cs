@@ -24,16 +24,16 @@ internal sealed partial class ActivityGrain : IActivityAttendance
     ) =>
         Execute(
             command,
-            it => it.Attendance.TakeBackAttendance(command.By, mark.Id, mark.Day),
+            it => it.Attendance.RevertAttendance(command.By, mark.Id, mark.Day),
             it => it.ToView(mark.Id),
             cancellation
         );
 
     public Task<Outcome<CheckInLink>> CreateCheckInLink(Command command, CancellationToken cancellation) =>
-        Participants.CheckIn.CreateDoorLink(command, cancellation);
+        Participants.CheckIn.CreateCheckInLink(command, cancellation);
 
     public Task<Refusal?> RevokeCheckInLink(Command command, CancellationToken cancellation) =>
-        Participants.CheckIn.WithdrawDoorLink(command, cancellation);
+        Participants.CheckIn.RevokeCheckInLink(command, cancellation);
 
     public Task<Refusal?> SetAttendanceByCheckInLink(
         Command command,
@@ -41,7 +41,7 @@ internal sealed partial class ActivityGrain : IActivityAttendance
         RegistrationId id,
         bool isHere,
         CancellationToken cancellation
-    ) => Participants.CheckIn.SetAttendanceByDoorLink(command, code, id, isHere, cancellation);
+    ) => Participants.CheckIn.SetAttendanceByCheckInLink(command, code, id, isHere, cancellation);
 
     public Task<CheckInLink?> GetCheckInLink(Caller by, CancellationToken cancellation) =>
         Participants.CheckIn.FindCurrentLink(by, cancellation);

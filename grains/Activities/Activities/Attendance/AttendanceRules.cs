@@ -45,7 +45,7 @@ internal sealed class AttendanceRules(Seats seats, ActivityTimeline timeline, Fu
     /// Reverts a recorded attendance, for example after a tick at the wrong name; of several days the given one, or the
     /// last. Nobody is notified, because no seat was given or taken.
     /// </summary>
-    public Decision<ActivityEvent> TakeBackAttendance(Caller by, RegistrationId id, DateOnly? day = null)
+    public Decision<ActivityEvent> RevertAttendance(Caller by, RegistrationId id, DateOnly? day = null)
     {
         if (CheckCallerRegistrationAndDay(by, id, day) is { } refusal)
         {

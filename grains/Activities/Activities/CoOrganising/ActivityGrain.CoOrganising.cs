@@ -96,7 +96,12 @@ internal sealed partial class ActivityGrain : IActivityCoOrganising
         OrganisationId centre,
         long revision,
         CancellationToken cancellation
-    ) => ExecuteAsOrganiser(command, it => it.AcknowledgeReshape(command.By, centre, revision), cancellation);
+    ) =>
+        ExecuteAsOrganiser(
+            command,
+            it => it.AcknowledgeFormatOrScheduleChange(command.By, centre, revision),
+            cancellation
+        );
 
     public Task<Outcome<ActivityView>> AddProposedDate(
         Command command,

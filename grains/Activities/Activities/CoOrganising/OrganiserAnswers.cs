@@ -25,7 +25,11 @@ internal static class OrganiserAnswers
         /// <summary>
         /// Records that an organiser has seen a change of format or schedule, unless there is a newer revision.
         /// </summary>
-        public Decision<ActivityEvent> AcknowledgeReshape(Caller by, OrganisationId centre, long revision) =>
+        public Decision<ActivityEvent> AcknowledgeFormatOrScheduleChange(
+            Caller by,
+            OrganisationId centre,
+            long revision
+        ) =>
             activity.CheckCanAnswer(by, centre) switch
             {
                 { } refusal => refusal,
@@ -41,7 +45,7 @@ internal static class OrganiserAnswers
         /// <summary>Declines the invitation, or withdraws from an activity that the centre had accepted.</summary>
         public Decision<ActivityEvent> DeclineOrWithdraw(Caller by, OrganisationId centre) =>
             activity.CheckCanAnswer(by, centre)
-            ?? activity.OrganiserList.DeclineOrWithdraw(centre, hasDoorLink: activity.DoorLinkKey is not null);
+            ?? activity.OrganiserList.DeclineOrWithdraw(centre, hasCheckInLink: activity.DoorLinkKey is not null);
 
         /// <summary>Accepts or declines in all of an organisation's roles: as organiser, partner and host.</summary>
         public Decision<ActivityEvent> AnswerInAllRoles(

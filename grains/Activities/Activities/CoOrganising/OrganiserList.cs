@@ -71,12 +71,12 @@ internal sealed record OrganiserList(
         };
 
     /// <summary>Leaving ends the door link, because every organiser may have seen it.</summary>
-    public Decision<ActivityEvent> DeclineOrWithdraw(OrganisationId invited, bool hasDoorLink) =>
+    public Decision<ActivityEvent> DeclineOrWithdraw(OrganisationId invited, bool hasCheckInLink) =>
         ConsentOf(invited) switch
         {
             ConsentState.Owner => ActivityRefusals.OwnerInvited,
             ConsentState.Declined or ConsentState.Withdrawn => Decision.AlreadySo,
-            ConsentState.Accepted when hasDoorLink => ImmutableArray.Create<ActivityEvent>(
+            ConsentState.Accepted when hasCheckInLink => ImmutableArray.Create<ActivityEvent>(
                 new CheckInLinkRevoked(),
                 new OrganiserWithdrew(invited)
             ),

@@ -34,7 +34,7 @@ internal sealed partial record Activity
         return Decision.Of<ActivityEvent>(redacted).Erasing(hashes);
     }
 
-    public Decision<ActivityEvent> CorrectReshapeReason(string hash, DateTimeOffset now) =>
+    public Decision<ActivityEvent> CorrectScheduleChangeReason(string hash, DateTimeOffset now) =>
         ReasonHash is null || ReasonHash == hash ? Decision.AlreadySo : new ActivityReasonCorrected(hash, now);
 
     /// <summary>What has taken place stays as it was, apart from its words and its picture.</summary>

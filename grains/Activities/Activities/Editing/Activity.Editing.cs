@@ -39,7 +39,7 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        var saved = EditAndReshape(checks.By, basedOn, change, shape, reasonHash, context, now);
+        var saved = EditWithScheduleChange(checks.By, basedOn, change, shape, reasonHash, context, now);
         var withNotices = checks.EnforceAndAddNotifications(this, saved, now).Events;
         var decision = saved
             .WithFallbackRefusal(CheckReasonIsGiven(withNotices, shape.Reason))
@@ -53,7 +53,7 @@ internal sealed partial record Activity
     {
         var context = ActivityContext.Empty with { Venues = venues };
         return change.Shape is { } shape
-            ? EditAndReshape(by, basedOn: null, change, shape, reasonHash: "", context, now)
+            ? EditWithScheduleChange(by, basedOn: null, change, shape, reasonHash: "", context, now)
             : ChangeFactsSeatsAndRules(by, basedOn: null, change, context, now);
     }
 

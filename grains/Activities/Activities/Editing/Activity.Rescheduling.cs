@@ -24,16 +24,16 @@ internal sealed partial record Activity
 
         edit = edit with { Change = ScheduleEdits.FillOmitted(Schedule, edit.Change, now) };
         var schedule = ScheduleEdits.Apply(Schedule, edit.Change, now);
-        if (!IsReshapedBy(edit, schedule.Value))
+        if (!IsFormatOrScheduleChangedBy(edit, schedule.Value))
         {
             var isReasonLost = edit.Reason.Length > 0 && reasonHash != ReasonHash;
             return Edit(by, basedOn, edit.Change, context, now)
                 .WithFallbackRefusal(isReasonLost ? ActivityRefusals.ReasonWithoutChange : null);
         }
 
-        var rest = edit.Change with { Time = null, Pools = SeatsLeftByReshape(edit) };
-        var decision = ReshapeForEdit(by, edit, schedule, reasonHash, now)
-            .Then(events => With(events).ApplyRemainingEditAfterReshape(by, rest, context, now))
+        var rest = edit.Change with { Time = null, Pools = SeatsLeftByScheduleChange(edit) };
+        var decision = ChangeScheduleForEdit(by, edit, schedule, reasonHash, now)
+            .Then(events => With(events).ApplyRemainingEdit(by, rest, context, now))
             .WithFallbackRefusal(CheckVenueExists(context.IsVenueMissing))
             .Then(events => InviteMembers(events, rest.InviteMembers, context));
         var withNotices = checks.EnforceAndAddNotifications(this, decision, now).Events;
@@ -64,7 +64,7 @@ internal sealed partial record Activity
     /// <param name="after">
     /// The facts with the edit's schedule; null if that is invalid, which an edit refuses too.
     /// </param>
-    private bool IsReshapedBy(ActivityEdit edit, ActivityFacts? after)
+    private bool IsFormatOrScheduleChangedBy(ActivityEdit edit, ActivityFacts? after)
     {
         if (IsFormatChangedBy(edit))
         {
@@ -84,7 +84,7 @@ internal sealed partial record Activity
             || (isExplained && (hasOtherTimes || hasOtherDays || IsPlaceChangedBy(edit.Change)));
     }
 
-    private Decision<ActivityEvent> ReshapeForEdit(
+    private Decision<ActivityEvent> ChangeScheduleForEdit(
         Caller by,
         ActivityEdit edit,
         Outcome<ActivityFacts> schedule,
@@ -132,13 +132,18 @@ internal sealed partial record Activity
         }
 
         var hasOtherPlace = IsPlaceChangedBy(edit.Change);
-        return new Reshaping(this, by, reasonHash, now).DecideEvents(shape, facts, hasOtherPlace, seats.SharesUntil);
+        return new ScheduleChangeRules(this, by, reasonHash, now).DecideEvents(
+            shape,
+            facts,
+            hasOtherPlace,
+            seats.SharesUntil
+        );
     }
 
     /// <summary>
     /// A new format takes its seats with it. Other seats change as in any edit, which costs nobody theirs.
     /// </summary>
-    private SeatPlan? SeatsLeftByReshape(ActivityEdit edit) =>
+    private SeatPlan? SeatsLeftByScheduleChange(ActivityEdit edit) =>
         IsFormatChangedBy(edit) && edit.Change.Pools is { } pools
             ? pools with
             {

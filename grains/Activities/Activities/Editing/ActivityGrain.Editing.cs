@@ -20,19 +20,24 @@ internal sealed partial class ActivityGrain : IActivityEditing
         }
 
         var edit = prepared.Value;
-        var erasure = SearchForEarlierTextsIfAsked(change, cancellation);
-        ImmutableArray<ActivityEvent> notices = [];
-        var outcome = await ExecuteAsOrganiser(command, Decide, cancellation, edit.Checks, erasure: erasure);
+        var erasure = ErasurePlanner.ForEdit(change, cancellation);
+        DecisionWithResult<ImmutableArray<ActivityEvent>> withNotices = new(
+            it => edit.DecideWithNotices(it, Clock.Now()),
+            resultIfRepeated: []
+        );
+        var outcome = await ExecuteAsOrganiser(
+            command,
+            withNotices.Decide,
+            cancellation,
+            edit.Checks,
+            erasure: erasure
+        );
         await edit.Context.PictureAltTextChange.InvalidateCachesIfSaved(outcome.Succeeded);
-        return await outcome.Then(async it => it with { Told = await AffectedParticipants(notices, cancellation) });
-
-        Decision<ActivityEvent> Decide(Activity activity)
+        return await outcome.Then(async view =>
         {
-            var now = Clock.Now();
-            var decision = edit.Decide(activity, now);
-            notices = edit.NoticesOf(activity, decision, now);
-            return decision;
-        }
+            var told = await Messaging.ListAffectedParticipants(withNotices.Result, cancellation);
+            return view with { Told = told };
+        });
     }
 
     public async Task<Outcome<ActivityView>> EditAndReschedule(
@@ -56,7 +61,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
             it => edit.DecideAndReschedule(it, request.Format, Clock.Now()),
             cancellation,
             edit.Checks,
-            erasure: SearchForEarlierTextsIfAsked(edit.Change, cancellation)
+            erasure: ErasurePlanner.ForEdit(edit.Change, cancellation)
         );
         await edit.Context.PictureAltTextChange.InvalidateCachesIfSaved(outcome.Succeeded);
         return outcome;
@@ -70,40 +75,17 @@ internal sealed partial class ActivityGrain : IActivityEditing
         CancellationToken cancellation
     )
     {
-        var parsed = ChangeReasons.Parse(change.Reason);
-        if (!parsed.Succeeded)
+        var reason = ChangeReasons.Parse(change.Reason);
+        if (!reason.Succeeded)
         {
-            return parsed.Refusal;
+            return reason.Refusal;
         }
 
-        var reason = parsed.Value;
         var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
-        var before = Committed;
-        if (isDryRun)
-        {
-            return await PreviewConsequences(before, Decide(before), reason.Body, command.By, cancellation);
-        }
-
-        // Not ExecuteAsOrganiser, because the answer compares the states before and after.
-        var outcome = await Execute(command, Decide, cancellation, CommandOptions.WaitsForOutbox);
-        return outcome.Select(it =>
-            ScheduleChangeResults.Compare(Id, outcome.Replayed ? it.State : before, it.State, reason.Body, command.By)
-        );
-
-        Decision<ActivityEvent> Decide(Activity activity)
-        {
-            before = activity;
-            var now = Clock.Now();
-            var decision = activity.ChangeFormatScheduleOrCancel(
-                command.By,
-                basedOn,
-                change,
-                reason,
-                checks.Venues,
-                now
-            );
-            return checks.EnforceAndAddNotifications(activity, decision, now);
-        }
+        PreparedScheduleChange prepared = new(basedOn, change, reason.Value, checks);
+        return isDryRun
+            ? await PreviewScheduleChange(command.By, prepared, cancellation)
+            : await CommitScheduleChange(command, prepared, cancellation);
     }
 
     public async Task<Outcome<ScheduleChangeResult>> PreviewEdit(
@@ -119,6 +101,36 @@ internal sealed partial class ActivityGrain : IActivityEditing
         var edit = activity.PreviewEdit(by, change, checks.Venues, now);
         var decision = checks.EnforceAndAddNotifications(activity, edit, now);
         return await PreviewConsequences(activity, decision, change.Shape?.Reason ?? "", by, cancellation);
+    }
+
+    private Task<Outcome<ScheduleChangeResult>> PreviewScheduleChange(
+        Caller by,
+        PreparedScheduleChange change,
+        CancellationToken cancellation
+    )
+    {
+        var activity = Committed;
+        var decision = change.Decide(activity, Clock.Now());
+        return PreviewConsequences(activity, decision, change.Reason.Body, by, cancellation);
+    }
+
+    /// <summary>Not through <see cref="ExecuteAsOrganiser"/>: the answer compares the states before and after.</summary>
+    private async Task<Outcome<ScheduleChangeResult>> CommitScheduleChange(
+        Command command,
+        PreparedScheduleChange change,
+        CancellationToken cancellation
+    )
+    {
+        DecisionWithResult<Activity> withStateBefore = new(
+            it => (change.Decide(it, Clock.Now()), Result: it),
+            resultIfRepeated: Committed
+        );
+        var outcome = await Execute(command, withStateBefore.Decide, cancellation, CommandOptions.WaitsForOutbox);
+        return outcome.Select(after =>
+        {
+            var before = outcome.Replayed ? after.State : withStateBefore.Result;
+            return ScheduleChangeResults.Compare(Id, before, after.State, change.Reason.Body, command.By);
+        });
     }
 
     /// <summary>Looks up what an edit names. Its refusals also meet a repeated command.</summary>
@@ -184,6 +196,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
         }
 
         var result = ScheduleChangeResults.Compare(Id, before, before.With(decision.Events), reason, by);
-        return result with { IsDryRun = true, Affected = await AffectedParticipants(decision.Events, cancellation) };
+        var affected = await Messaging.ListAffectedParticipants(decision.Events, cancellation);
+        return result with { IsDryRun = true, Affected = affected };
     }
 }

@@ -43,12 +43,16 @@ internal sealed record PreparedEdit(
         return StoreReason(activity.EditAndReschedule(BasedOn, edit, Reason.Hash, Context, Checks, now));
     }
 
-    /// <summary>The events that show whom a decision notifies. Only an edit with a shape is answered with them.</summary>
-    public ImmutableArray<ActivityEvent> NoticesOf(
+    /// <summary>With the events that show whom it notifies. Only an edit with a shape is answered with them.</summary>
+    public (Decision<ActivityEvent> Decision, ImmutableArray<ActivityEvent> Notices) DecideWithNotices(
         Activity activity,
-        Decision<ActivityEvent> decision,
         DateTimeOffset now
-    ) => Change.Shape is null ? [] : Checks.EnforceAndAddNotifications(activity, decision, now).Events;
+    )
+    {
+        var decision = Decide(activity, now);
+        var notices = Change.Shape is null ? [] : Checks.EnforceAndAddNotifications(activity, decision, now).Events;
+        return (decision, notices);
+    }
 
     /// <summary>An empty reason is not stored, so it reads as none.</summary>
     private Decision<ActivityEvent> StoreReason(Decision<ActivityEvent> decision) =>

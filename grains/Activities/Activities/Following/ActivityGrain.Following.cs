@@ -24,9 +24,9 @@ internal sealed partial class ActivityGrain : IActivityFollowing
     {
         var prepared = await PrepareWatchedChange(change, cancellation);
         var outcome = await Get(by, cancellation);
-        var affected = await AffectedParticipants(prepared.Decide(Committed, Clock.Now()).Events, cancellation);
-        var isHidden = outcome.Value is { IsUnlisted: true } && !Committed.OwnerAndAcceptedCentres.Any(by.MayReadFor);
-        return new(isHidden ? null : outcome.Value, affected);
+        var decision = prepared.Decide(Committed, Clock.Now());
+        var affected = await Messaging.ListAffectedParticipants(decision.Events, cancellation);
+        return new(ActivityViews.HideIfUnlisted(outcome.Value, Committed, by), affected);
     }
 
     private async Task<PreparedWatchedChange> PrepareWatchedChange(WatchedChange change, CancellationToken cancellation)

@@ -103,7 +103,9 @@ internal sealed class OfferingFollower(
             To = Enum.Parse<ActivityShape>(activity.Format.ToString()),
             Days = [.. missed.Select(it => new DayMove(it.Day, Starts: null))],
         };
-        return EventsUnlessRefused(activity.Reshape(Caller.System, basedOn: null, shape, reason.Hash, now));
+        return EventsUnlessRefused(
+            activity.DecideScheduleChange(Caller.System, basedOn: null, shape, reason.Hash, now)
+        );
     }
 
     private ImmutableArray<ActivityEvent> RestoreDays(
@@ -176,7 +178,7 @@ internal sealed class OfferingFollower(
             shape = shape with { Starts = keepsStart ? null : moves[0].Starts, Ends = moves[0].Ends };
         }
 
-        return activity.Reshape(Caller.System, basedOn: null, shape, reason.Hash, now);
+        return activity.DecideScheduleChange(Caller.System, basedOn: null, shape, reason.Hash, now);
     }
 
     private DayMove ToDayMove(FollowedDay day, bool keepsLength)

@@ -113,7 +113,7 @@ internal sealed partial record Activity
     }
 
     /// <summary>Says whether a day takes place although its venue is closed.</summary>
-    public Decision<ActivityEvent> OverruleClosing(
+    public Decision<ActivityEvent> OverruleVenueClosing(
         Caller by,
         DateOnly day,
         bool goesOn,

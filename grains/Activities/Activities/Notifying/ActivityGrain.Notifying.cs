@@ -11,6 +11,8 @@ internal sealed partial class ActivityGrain : IActivityNotifying
     /// <summary>Every list of tasks asks for the calls, and reading them takes the whole history.</summary>
     private (long Version, CallLogReader Reader)? _callLog;
 
+    private ParticipantMessaging Messaging => new(Id, Journal, store, registrants, followUps);
+
     public async Task<Outcome<ActivityView>> SendMessageToParticipants(
         Command command,
         ParticipantMessage message,
@@ -25,7 +27,7 @@ internal sealed partial class ActivityGrain : IActivityNotifying
 
         var text = writtenText.Text.Trim();
         var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
-        var recipients = await LoadMessageRecipients(cancellation);
+        var recipients = await Messaging.ListRecipients(cancellation);
         var delivery = MessageDelivery.Plan(recipients, message.ListsCalls, mail.HasMailServer);
         var view = await ExecuteAsOrganiser(
             command,
@@ -96,51 +98,13 @@ internal sealed partial class ActivityGrain : IActivityNotifying
     public async Task<ImmutableArray<SentMessageView>> ListSentMessages(Caller by, CancellationToken cancellation)
     {
         var current = await Read(cancellation);
-        var messages = new ParticipantAccess(current.State, by).ReadableSentMessages;
-        if (messages.IsEmpty)
-        {
-            return [];
-        }
-
-        var hashes = messages.Select(it => it.TextHash).Distinct();
-        var texts = await store.ReadTexts(Journal.Stream, [.. hashes], cancellation);
-        return
-        [
-            .. messages.Select(it => new SentMessageView(
-                it.Number,
-                it.At,
-                texts.GetValueOrDefault(it.TextHash)?.Body,
-                it.Untold,
-                it.Audience
-            )),
-        ];
+        return await Messaging.ListSent(current.State, by, cancellation);
     }
 
     public async Task<ImmutableArray<ReceivedMessage>> ListReceivedMessages(Caller by, CancellationToken cancellation)
     {
         var own = await Participants.Views.ListOwn(by, cancellation);
-        if (!own.Succeeded)
-        {
-            return [];
-        }
-
-        var activity = Committed;
-        var registrations = own.Value.Select(it => activity.Seats.FindRegistration(it.Id)!);
-        var messages = activity.Messages.ShownTo([.. registrations]);
-        if (messages.IsEmpty)
-        {
-            return [];
-        }
-
-        var hashes = messages.Select(it => it.TextHash).Distinct();
-        var texts = await store.ReadTexts(Journal.Stream, [.. hashes], cancellation);
-        return
-        [
-            .. from message in messages
-            let text = texts.GetValueOrDefault(message.TextHash)?.Body
-            where text is not null
-            select new ReceivedMessage(message.At, text),
-        ];
+        return own.Succeeded ? await Messaging.ListReceived(own.Value, cancellation) : [];
     }
 
     public Task<Outcome<ImmutableArray<RegistrationNotice>>> ListRegistrationNotices(
@@ -157,43 +121,9 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         return current.State.AnswerDeadlines.RestartedOfferDeadline(id, Clock.Now());
     }
 
-    private async Task<ImmutableArray<AffectedParticipant>> AffectedParticipants(
-        ImmutableArray<ActivityEvent> events,
-        CancellationToken cancellation
-    )
-    {
-        var notices = events.OfType<ParticipantsNotified>().ToArray();
-        HashSet<RegistrationId> withEmail =
-            notices.Length == 0 ? [] : [.. await followUps.RegistrationsWithEmail(Id, cancellation)];
-        return
-        [
-            .. from notice in notices
-            from id in notice.Registrations
-            select new AffectedParticipant(id, notice.Aspects) { HasEmail = withEmail.Contains(id) },
-        ];
-    }
-
     private async Task<VenueLookup> LoadVenueLookup(CancellationToken cancellation) =>
         (await agenda.CurrentDirectory(cancellation)).Venues;
 
     /// <summary>If this call is lost, the mailer's next round sends it.</summary>
     private void WakeMailer() => GrainFactory.Mailer.SendQueuedMail(CancellationToken.None).Ignore();
-
-    /// <summary>Everybody with a seat, except those who were erased.</summary>
-    private async Task<ImmutableArray<AffectedParticipant>> LoadMessageRecipients(CancellationToken cancellation)
-    {
-        var known = await registrants.RegistrationsNotErased(Id, cancellation);
-        HashSet<RegistrationId> withEmail = [.. await followUps.RegistrationsWithEmail(Id, cancellation)];
-        return
-        [
-            .. from registration in known.Select(Committed.Seats.FindRegistration)
-            where
-                registration
-                    is { IsSeatedOrWaiting: true, State: RegistrationState.Registered or RegistrationState.Attended }
-            select new AffectedParticipant(registration.Id, ScheduleAspects.None)
-            {
-                HasEmail = withEmail.Contains(registration.Id),
-            },
-        ];
-    }
 }

@@ -14,7 +14,7 @@ internal sealed class ActivityCheckIn(
 {
     private const int PageSize = 1000;
 
-    public async Task<Outcome<CheckInLink>> CreateDoorLink(Command command, CancellationToken cancellation)
+    public async Task<Outcome<CheckInLink>> CreateCheckInLink(Command command, CancellationToken cancellation)
     {
         var id = RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 16);
         var by = command.By;
@@ -22,15 +22,16 @@ internal sealed class ActivityCheckIn(
         var access = await FindStaffAccess(by, cancellation);
         var outcome = await activity.Execute(
             command,
-            it => it.Door.MakeDoorLink(by with { Generation = generation }, id, activity.Now, access?.Demotions),
+            it =>
+                it.CheckIn.CreateCheckInLink(by with { Generation = generation }, id, activity.Now, access?.Demotions),
             cancellation
         );
-        return outcome.Select(it => ToDoorLink(it.State.DoorLinkKey!));
+        return outcome.Select(it => ToCheckInLink(it.State.DoorLinkKey!));
     }
 
-    public async Task<Refusal?> WithdrawDoorLink(Command command, CancellationToken cancellation)
+    public async Task<Refusal?> RevokeCheckInLink(Command command, CancellationToken cancellation)
     {
-        var outcome = await activity.Execute(command, it => it.Door.WithdrawDoorLink(command.By), cancellation);
+        var outcome = await activity.Execute(command, it => it.CheckIn.RevokeCheckInLink(command.By), cancellation);
         return outcome.Refusal;
     }
 
@@ -44,7 +45,7 @@ internal sealed class ActivityCheckIn(
             return null;
         }
 
-        return await IsLinkValid(door, cancellation) ? ToDoorLink(door) : null;
+        return await IsLinkValid(door, cancellation) ? ToCheckInLink(door) : null;
     }
 
     /// <summary>The list at the door, or <paramref name="only"/> one of its people.</summary>
@@ -56,11 +57,11 @@ internal sealed class ActivityCheckIn(
     {
         if (await FindValidLinkByCode(code, cancellation) is not { } door)
         {
-            return ActivityRefusals.NoDoorLink;
+            return ActivityRefusals.NoCheckInLink;
         }
 
         var view = ActivityViews.Of(activity.Id, activity.State, reason: null, Caller.Public);
-        if (!activity.State.Door.IsCheckInOpen(activity.Now))
+        if (!activity.State.CheckIn.IsCheckInOpen(activity.Now))
         {
             return new CheckInList(view, IsOpen: false, People: []);
         }
@@ -88,10 +89,10 @@ internal sealed class ActivityCheckIn(
         };
 
         RegistrationState StateOf(RegistrationId id) =>
-            activity.State.Door.StateAtTheDoor(activity.State.Seats.FindRegistration(id)!, activity.Now);
+            activity.State.CheckIn.StateAtCheckIn(activity.State.Seats.FindRegistration(id)!, activity.Now);
     }
 
-    public async Task<Refusal?> SetAttendanceByDoorLink(
+    public async Task<Refusal?> SetAttendanceByCheckInLink(
         Command command,
         string code,
         RegistrationId id,
@@ -101,20 +102,20 @@ internal sealed class ActivityCheckIn(
     {
         if (await FindValidLinkByCode(code, cancellation) is not { } door)
         {
-            return ActivityRefusals.NoDoorLink;
+            return ActivityRefusals.NoCheckInLink;
         }
 
         var anonymous = command with { By = Caller.Public };
         var outcome = await activity.Execute(
             anonymous,
-            it => it.Door.SetAttendanceByDoorLink(door, id, isHere, activity.Now),
+            it => it.CheckIn.SetAttendanceByCheckInLink(door, id, isHere, activity.Now),
             cancellation
         );
         return outcome.Refusal;
     }
 
-    private CheckInLink ToDoorLink(CheckInLinkKey door) =>
-        new(pseudonyms.DoorLinkCode(activity.Id, door), activity.State.Door.LinkExpiresAt);
+    private CheckInLink ToCheckInLink(CheckInLinkKey door) =>
+        new(pseudonyms.CheckInLinkCode(activity.Id, door), activity.State.CheckIn.LinkExpiresAt);
 
     /// <summary>The link with this code; null if it does not work.</summary>
     private async Task<CheckInLinkKey?> FindValidLinkByCode(string code, CancellationToken cancellation)
@@ -124,7 +125,7 @@ internal sealed class ActivityCheckIn(
             return null;
         }
 
-        var expected = Encoding.UTF8.GetBytes(pseudonyms.DoorLinkCode(activity.Id, door));
+        var expected = Encoding.UTF8.GetBytes(pseudonyms.CheckInLinkCode(activity.Id, door));
         var matches = CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(code), expected);
         return matches && await IsLinkValid(door, cancellation) ? door : null;
     }
@@ -136,7 +137,7 @@ internal sealed class ActivityCheckIn(
     private async Task<bool> IsLinkValid(CheckInLinkKey door, CancellationToken cancellation)
     {
         if (
-            activity.State.Door.LinkExpiresAt <= activity.Now
+            activity.State.CheckIn.LinkExpiresAt <= activity.Now
             || !activity.ParticipantAccessFor(door.MakerAsCaller).IsOrganiser
         )
         {

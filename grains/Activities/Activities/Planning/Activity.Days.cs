@@ -9,8 +9,8 @@ namespace NetworkBackend.Activities;
 /// <summary>Cancelling and restoring single days, and exempting them from a closing.</summary>
 internal sealed partial record Activity
 {
-    /// <inheritdoc cref="IActivityDays.SetDays"/>
-    public Decision<ActivityEvent> SetDays(
+    /// <inheritdoc cref="IActivityDays.CancelOrRestoreDays"/>
+    public Decision<ActivityEvent> CancelOrRestoreDays(
         Caller by,
         DayChange change,
         StoredText reason,
@@ -59,7 +59,7 @@ internal sealed partial record Activity
                 {
                     Days = [.. cancelled.Select(it => new DayMove(it.Day, Starts: null))],
                 };
-        return Reshape(by, basedOn: null, change, reason.Hash, now);
+        return DecideScheduleChange(by, basedOn: null, change, reason.Hash, now);
     }
 
     public Decision<ActivityEvent> RestoreDays(
@@ -93,7 +93,7 @@ internal sealed partial record Activity
 
             // One day must not bring back a whole course.
             ActivityHaltState.Cancelled when namesAllDays => meetings[0].Starts > now
-                ? Reshape(by, basedOn: null, change, reason.Hash, now)
+                ? DecideScheduleChange(by, basedOn: null, change, reason.Hash, now)
                 : ActivityRefusals.DateToCome,
             _ => ActivityRefusals.IsHalted,
         };
@@ -130,7 +130,8 @@ internal sealed partial record Activity
             CanCancel = !cancellation.Events.IsDefaultOrEmpty,
             CanRestore = !restoration.Events.IsDefaultOrEmpty,
             LosesSessions = dropped is { LosesSessions: true },
-            NeedsCount = isUncounted && Schedule.IsPast(now) && this.MarkAsHeld(by, basedOn: null, now).Refusal is null,
+            NeedsCount =
+                isUncounted && Schedule.IsPast(now) && this.RecordAsHeld(by, basedOn: null, now).Refusal is null,
             CanReadParticipants = new ParticipantAccess(this, by).CanReadParticipants,
         };
     }
@@ -174,7 +175,7 @@ internal sealed partial record Activity
         }
 
         var attended = Seats.All.Values.Where(it => it.State == RegistrationState.Attended);
-        var decisions = attended.Select(it => Attendance.TakeBackAttendance(by, it.Id));
+        var decisions = attended.Select(it => Attendance.RevertAttendance(by, it.Id));
         return [.. decisions.Where(it => it.Refusal is null).SelectMany(it => it.Events)];
     }
 
@@ -235,6 +236,6 @@ internal sealed partial record Activity
         var facts = days.IsEmpty ? null : ProgrammeDay.ComposeCourse(Facts!, days.Concat(dropped.Select(it => it.Day)));
         return facts is null
             ? ActivityRefusals.WrongDays
-            : new Reshaping(this, by, reasonHash, now).DecideEvents(change, facts, hasOtherPlace: false);
+            : new ScheduleChangeRules(this, by, reasonHash, now).DecideEvents(change, facts, hasOtherPlace: false);
     }
 }

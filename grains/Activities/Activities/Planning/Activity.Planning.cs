@@ -130,7 +130,12 @@ internal sealed partial record Activity
     /// Confirms the activity. An update announces it, unless <paramref name="isQuiet"/> is set, it is unlisted, or the
     /// caller may not publish updates.
     /// </summary>
-    public Decision<ActivityEvent> Confirm(Caller by, long? basedOn, DateTimeOffset now, bool isQuiet = false) =>
+    public Decision<ActivityEvent> ConfirmAndPublish(
+        Caller by,
+        long? basedOn,
+        DateTimeOffset now,
+        bool isQuiet = false
+    ) =>
         (CheckIsOrganiser(by) ?? CheckRevision(basedOn), Phase, HaltState) switch
         {
             ({ } refusal, _, _) => refusal,
@@ -157,7 +162,7 @@ internal sealed partial record Activity
     private Decision<ActivityEvent> AdvancePhase(Caller by, ActivityStep step, DateTimeOffset now) =>
         (step, Phase) switch
         {
-            (not ActivityStep.None, ActivityPhase.Proposed) => Confirm(by, basedOn: null, now)
+            (not ActivityStep.None, ActivityPhase.Proposed) => ConfirmAndPublish(by, basedOn: null, now)
                 .Then(events => With(events).AdvancePhase(by, step, now)),
             (ActivityStep.Open, _) => OpenRegistration(by, basedOn: null, now),
             (ActivityStep.Publish, _) when ShouldOpenRegistrationOnPublish(now) => OpenRegistration(

@@ -3,7 +3,7 @@ namespace NetworkBackend.Activities;
 /// <summary>Cancels and restores single days, and lets them take place although their house is closed.</summary>
 internal sealed partial class ActivityGrain : IActivityDays
 {
-    public async Task<Refusal?> SetDays(Command command, DayChange change, CancellationToken cancellation)
+    public async Task<Refusal?> CancelOrRestoreDays(Command command, DayChange change, CancellationToken cancellation)
     {
         var reason = ChangeReasons.Parse(change.Reason);
         if (!reason.Succeeded)
@@ -15,7 +15,7 @@ internal sealed partial class ActivityGrain : IActivityDays
         var dropped = await DroppedDayFinder.FindAll(Journal, returningDays, cancellation);
         var outcome = await ExecuteAsOrganiser(
             command,
-            it => it.SetDays(command.By, change, reason.Value, dropped, Clock.Now()),
+            it => it.CancelOrRestoreDays(command.By, change, reason.Value, dropped, Clock.Now()),
             cancellation,
             options: CommandOptions.SkipsEmptyCommand
         );
@@ -46,7 +46,7 @@ internal sealed partial class ActivityGrain : IActivityDays
         var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
         return await ExecuteAsOrganiser(
             command,
-            it => it.OverruleClosing(command.By, day, goesOn, checks.Venues, Clock.Now()),
+            it => it.OverruleVenueClosing(command.By, day, goesOn, checks.Venues, Clock.Now()),
             cancellation,
             checks
         );

@@ -39,7 +39,7 @@ internal sealed partial class ActivityGrain : IActivityPlanning
     ) =>
         ExecuteAsOrganiser(
             command,
-            it => it.Confirm(command.By, confirmation.BasedOn, Clock.Now(), confirmation.IsQuiet),
+            it => it.ConfirmAndPublish(command.By, confirmation.BasedOn, Clock.Now(), confirmation.IsQuiet),
             cancellation
         );
 
@@ -51,12 +51,12 @@ internal sealed partial class ActivityGrain : IActivityPlanning
 
     public async Task<Outcome<NewActivity>> PreviewCopy(
         Caller by,
-        ActivityCopyRequest again,
+        ActivityCopyRequest request,
         CancellationToken cancellation
     )
     {
         var current = await Read(cancellation);
-        var (plan, refusal) = current.State.PlanCopy(by, again);
+        var (plan, refusal) = current.State.PlanCopy(by, request);
         return plan is null ? refusal! : await CreateContextReader(by).RemoveUnusableReferences(plan, cancellation);
     }
 

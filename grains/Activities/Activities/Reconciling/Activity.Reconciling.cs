@@ -14,7 +14,7 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> PublishForSender(Caller by, bool announces, DateTimeOffset now) =>
         IsPublic
             ? Decision.AlreadySo
-            : Confirm(by, basedOn: null, now, isQuiet: !announces)
+            : ConfirmAndPublish(by, basedOn: null, now, isQuiet: !announces)
                 .Then(events => With(events).AdvancePhase(by, ActivityStep.Publish, now));
 
     /// <summary>A postponement is staff's, so the sender cannot bring back what it cancels after one.</summary>
@@ -25,7 +25,7 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        var cancelled = Reshape(
+        var cancelled = DecideScheduleChange(
             by,
             basedOn: null,
             ShapeChangeTo(ActivityShape.Cancelled, reason.Body),
@@ -62,7 +62,7 @@ internal sealed partial record Activity
             change = change with { Starts = newTime?.Starts, Ends = newTime?.Ends };
         }
 
-        return Reshape(by, basedOn: null, change, reason.Hash, now);
+        return DecideScheduleChange(by, basedOn: null, change, reason.Hash, now);
     }
 
     /// <summary>An edit that has a reason only if it needs one.</summary>
@@ -79,7 +79,9 @@ internal sealed partial record Activity
             Change = ScheduleEdits.FillOmitted(Schedule, edit.Change, now),
             Reason = reason.Body,
         };
-        var moves = IsPublic && IsReshapedBy(explained, ScheduleEdits.Apply(Schedule, explained.Change, now).Value);
+        var moves =
+            IsPublic
+            && IsFormatOrScheduleChangedBy(explained, ScheduleEdits.Apply(Schedule, explained.Change, now).Value);
         return EditAndReschedule(basedOn: null, moves ? explained : edit, reason.Hash, context, checks, now);
     }
 

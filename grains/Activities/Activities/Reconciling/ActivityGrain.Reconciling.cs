@@ -84,17 +84,20 @@ internal sealed partial class ActivityGrain : IActivityReconciling
         var named = ActivityChange.None with { Profile = profile, Programme = wanted.Sessions };
         var (context, checks) = await LoadEditContext(command.By, named, cancellation);
 
-        // A repeated command decides nothing, and is answered with this plan.
-        var plan = new ActivityReconciler(Committed, reconciliation, wanted, Clock.Now()).Plan();
-        var outcome = await ExecuteAsOrganiser(command, Decide, cancellation, checks);
-        return outcome.Select(it => plan.ToResult(it.State is ActivityState.Cancelled or ActivityState.Postponed));
+        var currentPlan = new ActivityReconciler(Committed, reconciliation, wanted, Clock.Now()).Plan();
+        DecisionWithResult<ReconciliationPlan> withPlan = new(PlanAndDecide, resultIfRepeated: currentPlan);
+        var outcome = await ExecuteAsOrganiser(command, withPlan.Decide, cancellation, checks);
+        return outcome.Select(it =>
+            withPlan.Result.ToResult(it.State is ActivityState.Cancelled or ActivityState.Postponed)
+        );
 
         // Somebody may sign up, or staff may cancel it, while the context is loaded.
-        Decision<ActivityEvent> Decide(Activity activity)
+        (Decision<ActivityEvent>, ReconciliationPlan) PlanAndDecide(Activity activity)
         {
             ActivityReconciler reconciler = new(activity, reconciliation, wanted, Clock.Now());
-            plan = reconciler.Plan();
-            return reconciler.Decide(plan, reason.Value, context, checks).WithExternalId(reconciliation, IdText);
+            var plan = reconciler.Plan();
+            var decision = reconciler.Decide(plan, reason.Value, context, checks);
+            return (decision.WithExternalId(reconciliation, IdText), plan);
         }
     }
 }

@@ -39,12 +39,6 @@ internal sealed partial class ActivityGrain : IActivityPrivateLinks
         var registration = current.State.Seats.All.Values.FirstOrDefault(it =>
             registrants.LinkCodes.CalendarCode(it) == code
         );
-        return registration switch
-        {
-            null => CalendarSeat.Unknown,
-            { IsShownAsSeated: true } => CalendarSeat.Seated,
-            { State: RegistrationState.Cancelled } => CalendarSeat.Left,
-            _ => CalendarSeat.Waiting,
-        };
+        return CalendarSeats.Classify(registration);
     }
 }

@@ -47,7 +47,7 @@ internal sealed class RegistrantPseudonyms(IRegistrationsSecret key) : ISingleto
         new($"per-{KeyedDigest($"reached\n{ContactComparison.NormalisedEmailOrPhone(details)}")[..32]}");
 
     /// <summary>The code in the door link. It is derived from the secret each time and stored nowhere.</summary>
-    public string DoorLinkCode(ActivityId activity, CheckInLinkKey door) =>
+    public string CheckInLinkCode(ActivityId activity, CheckInLinkKey door) =>
         KeyedDigest($"door\n{activity}\n{door.Id}")[..32];
 
     /// <summary>The same command with a digest as fingerprint, so that the journal holds no names.</summary>

@@ -9,7 +9,7 @@ internal sealed partial class ActivityGrain : IActivityReporting
         Command command,
         ActivityCompletion completion,
         CancellationToken cancellation
-    ) => ExecuteAsOrganiser(command, it => it.Complete(command.By, completion, Clock.Now()), cancellation);
+    ) => ExecuteAsOrganiser(command, it => it.MarkAsHeld(command.By, completion, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> MarkAsReported(
         Command command,

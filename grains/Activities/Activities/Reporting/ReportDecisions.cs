@@ -12,13 +12,13 @@ internal static class ReportDecisions
     extension(Activity activity)
     {
         /// <inheritdoc cref="IActivityReporting.MarkAsHeld"/>
-        public Decision<ActivityEvent> Complete(Caller by, ActivityCompletion completion, DateTimeOffset now)
+        public Decision<ActivityEvent> MarkAsHeld(Caller by, ActivityCompletion completion, DateTimeOffset now)
         {
             var counted = HeadCounts.KeepOmitted(completion.Counted, activity.Reporting.HeadCount);
-            return activity.MarkAsHeld(by, completion.BasedOn, now, counted, completion.AsksParticipants);
+            return activity.RecordAsHeld(by, completion.BasedOn, now, counted, completion.AsksParticipants);
         }
 
-        public Decision<ActivityEvent> MarkAsHeld(
+        public Decision<ActivityEvent> RecordAsHeld(
             Caller by,
             long? basedOn,
             DateTimeOffset now,
@@ -71,7 +71,7 @@ internal static class ReportDecisions
             }
 
             // A corrected count must not open an evaluation long afterwards.
-            var held = activity.MarkAsHeld(by, basedOn: null, now, counted, asksParticipants: !wasHeld);
+            var held = activity.RecordAsHeld(by, basedOn: null, now, counted, asksParticipants: !wasHeld);
             return report.Publishes
                 ? held.Then(events => activity.With(events).MarkAsReported(by, basedOn: null, now))
                 : held;

@@ -22,7 +22,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private const string PartnerRemoved = "partner-removed";
     private const string NetworkRemoved = "network-removed";
     private const string DayCancelled = "day-cancelled";
-    private const string DoorLinkEnded = "door-link-ended";
+    private const string CheckInLinkEnded = "door-link-ended";
     private const string RegistrationCancelled = "registration-cancelled";
 
     public IEnumerable<Removal> RemovalsIn(Transition<Activity, ActivityEvent> transition)
@@ -49,7 +49,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 after.Facts.Profile.Partners.Select(PartnerKey)
             ),
             .. before.DoorLinkKey is { } door && door != after.DoorLinkKey
-                ? [new(DoorLinkEnded, door.Id)]
+                ? [new(CheckInLinkEnded, door.Id)]
                 : Array.Empty<Removal>(),
             .. Removal.ForLostSubjects(
                 RemovedNetworks.Step,
@@ -81,7 +81,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
                 new MentionAnswered(new OrganisationId(removal.AffectedIdsOrDates), Agrees: false, context.Now),
             Moved => state.MarkScheduleLost(context.Now),
-            ClosingApplies => state.OverruleClosing(
+            ClosingApplies => state.OverruleVenueClosing(
                 Caller.System,
                 ParseRemovedDay(removal),
                 goesOn: false,
@@ -112,7 +112,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 new NetworkRemoval(new NetworkId(removal.AffectedIdsOrDates), RemovalContext.PlaceholderReason.Body),
                 context.Now
             ),
-            DoorLinkEnded when state.DoorLinkKey?.Id == removal.AffectedIdsOrDates => new CheckInLinkRevoked(),
+            CheckInLinkEnded when state.DoorLinkKey?.Id == removal.AffectedIdsOrDates => new CheckInLinkRevoked(),
             RegistrationCancelled => state.Bookings.RepeatCancellation(
                 new RegistrationId(removal.SubjectParts[0]),
                 Enum.Parse<SeatCause>(removal.SubjectParts[1], true),
@@ -234,7 +234,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             Digital: null,
             Unanswered: activity.UnansweredChoiceRule
         );
-        var decision = activity.Reshape(Caller.System, basedOn: null, change, reason.Hash, now);
+        var decision = activity.DecideScheduleChange(Caller.System, basedOn: null, change, reason.Hash, now);
         return decision with
         {
             Events =

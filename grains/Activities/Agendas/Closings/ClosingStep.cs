@@ -51,7 +51,9 @@ internal sealed record ClosingStep(string Name, Func<IGrainFactory, Command, Tas
         );
 
     private static ClosingStep SetDays(string name, ActivityId id, DayChange change) =>
-        new(name, (grains, command) => grains.Activity(id).SetDays(command, change, CancellationToken.None));
+        new(name, (grains, command) =>
+            grains.Activity(id).CancelOrRestoreDays(command, change, CancellationToken.None)
+        );
 
     private static ClosingStep ChangeTimes(string name, OfferingId id, TimeCancellation times) =>
         new(name, (grains, command) => grains.Offering(id).CancelTimes(command, times, CancellationToken.None));

@@ -144,7 +144,7 @@ public class InFeeds
             await journal
                 .Record(
                     Does(Sagatun),
-                    it => it.Confirm(Editor(Sagatun), null, TestClock.Now),
+                    it => it.ConfirmAndPublish(Editor(Sagatun), null, TestClock.Now),
                     CommandOptions.None,
                     none
                 )

@@ -51,7 +51,7 @@ internal static class Example
     public static readonly Activity Proposed = Propose(Conference);
     public static readonly Activity Confirmed = Proposed
         .After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt))
-        .After(it => it.Confirm(Editor(Sagatun), null, Noon));
+        .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon));
     public static readonly Activity Opened = Confirmed.After(it => it.OpenRegistration(Editor(Sagatun), null, Noon));
 
     public static Caller Reader(OrganisationId organisation) => TestCaller.Reader(organisation);
@@ -80,7 +80,7 @@ internal static class Example
     ) =>
         Propose(Conference with { Pools = plan, Format = format, Rules = rules ?? SeatRules.Usual })
             .After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt))
-            .After(it => it.Confirm(Editor(Sagatun), null, Noon))
+            .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon))
             .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon));
 
     public static NewRegistration SeatRequest(
@@ -140,7 +140,7 @@ internal static class Example
         this Activity activity,
         ScheduleChange change,
         DateTimeOffset? now = null
-    ) => activity.Reshape(Editor(Sagatun), null, change, "hash", now ?? Noon);
+    ) => activity.DecideScheduleChange(Editor(Sagatun), null, change, "hash", now ?? Noon);
 
     public static Activity Reshaped(this Activity activity, ScheduleChange change, DateTimeOffset? now = null) =>
         activity.After(activity.Reshape(change, now));
@@ -149,7 +149,7 @@ internal static class Example
         activity.Reshaped(To(shape));
 
     public static Activity Held(this Activity activity) =>
-        activity.After(activity.MarkAsHeld(Editor(Sagatun), null, Ends));
+        activity.After(activity.RecordAsHeld(Editor(Sagatun), null, Ends));
 
     public static Decision<ActivityEvent> Change(this Activity activity, ActivityChange change) =>
         activity.ChangeFactsSeatsAndRules(Editor(Sagatun), null, change, ActivityContext.Empty, Noon);

@@ -10,14 +10,23 @@ public class AnsweringForACentre
     public void acknowledging_a_change_needs_the_current_revision_and_does_not_accept_an_invitation()
     {
         var postponed = Confirmed.After(it =>
-            it.Reshape(Editor(Sagatun), null, To(ActivityShape.Postponed), "reason", Noon)
+            it.DecideScheduleChange(Editor(Sagatun), null, To(ActivityShape.Postponed), "reason", Noon)
         );
-        Assert.Equal("so", OutcomeCode(postponed.AcknowledgeReshape(Editor(Kbt), Kbt, Confirmed.Revision)));
-        Assert.Equal("yes", OutcomeCode(postponed.AcknowledgeReshape(Editor(Kbt), Kbt, postponed.Revision)));
-        Assert.Equal("so", OutcomeCode(postponed.AcknowledgeReshape(Editor(Varres), Varres, postponed.Revision)));
+        Assert.Equal(
+            "so",
+            OutcomeCode(postponed.AcknowledgeFormatOrScheduleChange(Editor(Kbt), Kbt, Confirmed.Revision))
+        );
+        Assert.Equal(
+            "yes",
+            OutcomeCode(postponed.AcknowledgeFormatOrScheduleChange(Editor(Kbt), Kbt, postponed.Revision))
+        );
+        Assert.Equal(
+            "so",
+            OutcomeCode(postponed.AcknowledgeFormatOrScheduleChange(Editor(Varres), Varres, postponed.Revision))
+        );
         Assert.Equal(
             "role.editor_required",
-            OutcomeCode(postponed.AcknowledgeReshape(Reader(Kbt), Kbt, postponed.Revision))
+            OutcomeCode(postponed.AcknowledgeFormatOrScheduleChange(Reader(Kbt), Kbt, postponed.Revision))
         );
     }
 
@@ -76,7 +85,7 @@ public class AnsweringForACentre
     {
         var declined = Proposed
             .After(it => it.DeclineOrWithdraw(Editor(Varres), Varres))
-            .After(it => when == "proposed" ? Decision.AlreadySo : it.Confirm(Editor(Sagatun), null, Noon));
+            .After(it => when == "proposed" ? Decision.AlreadySo : it.ConfirmAndPublish(Editor(Sagatun), null, Noon));
         declined = when switch
         {
             "open" => declined.After(it => it.OpenRegistration(Editor(Sagatun), null, Noon)),
@@ -120,7 +129,9 @@ public class AnsweringForACentre
         Assert.Equal([Sagatun, Kbt], left.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt)).OwnerAndAcceptedCentres);
         Assert.Equal(
             "organiser.has_left",
-            OutcomeCode(left.After(it => it.Confirm(Editor(Sagatun), null, Noon)).AcceptCoOrganising(Editor(Kbt), Kbt))
+            OutcomeCode(
+                left.After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon)).AcceptCoOrganising(Editor(Kbt), Kbt)
+            )
         );
     }
 

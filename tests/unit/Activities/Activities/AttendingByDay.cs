@@ -99,11 +99,11 @@ public class AttendingByDay
         var two = course
             .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(0)))
             .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(1), Time(1)));
-        Assert.Equal("so", OutcomeCode(two.Attendance.TakeBackAttendance(Editor(Sagatun), Id(1), days[3])));
-        var one = two.After(it => it.Attendance.TakeBackAttendance(Editor(Sagatun), Id(1)));
+        Assert.Equal("so", OutcomeCode(two.Attendance.RevertAttendance(Editor(Sagatun), Id(1), days[3])));
+        var one = two.After(it => it.Attendance.RevertAttendance(Editor(Sagatun), Id(1)));
         Assert.Equal([days[0]], DaysOf(one));
         Assert.Equal((1, 1), (two.Seats.Physical!.Attended, one.Seats.Physical!.Attended));
-        var none = one.After(it => it.Attendance.TakeBackAttendance(Editor(Sagatun), Id(1), days[0]));
+        var none = one.After(it => it.Attendance.RevertAttendance(Editor(Sagatun), Id(1), days[0]));
         Assert.Equal((RegistrationState.Registered, 0), (none.Of(1).State, none.Seats.Physical!.Attended));
         Assert.Empty(DaysOf(none));
     }
@@ -138,25 +138,27 @@ public class AttendingByDay
     [Fact]
     public void the_door_shows_and_undoes_only_the_ticks_of_the_current_day()
     {
-        var linked = course.After(it => it.Door.MakeDoorLink(Editor(Sagatun), "one", Noon));
+        var linked = course.After(it => it.CheckIn.CreateCheckInLink(Editor(Sagatun), "one", Noon));
         var cameFirst = Tick(linked, isHere: true, day: 0);
         var cameTwice = Tick(cameFirst, isHere: true, day: 1);
 
-        Assert.Equal(RegistrationState.Attended, cameFirst.Door.StateAtTheDoor(cameFirst.Of(1), Time(0, hours: 7)));
-        Assert.Equal(RegistrationState.Registered, cameFirst.Door.StateAtTheDoor(cameFirst.Of(1), Time(1)));
-        Assert.Equal(RegistrationState.Attended, cameTwice.Door.StateAtTheDoor(cameTwice.Of(1), Time(1)));
+        Assert.Equal(RegistrationState.Attended, cameFirst.CheckIn.StateAtCheckIn(cameFirst.Of(1), Time(0, hours: 7)));
+        Assert.Equal(RegistrationState.Registered, cameFirst.CheckIn.StateAtCheckIn(cameFirst.Of(1), Time(1)));
+        Assert.Equal(RegistrationState.Attended, cameTwice.CheckIn.StateAtCheckIn(cameTwice.Of(1), Time(1)));
         var undone = Tick(cameTwice, isHere: false, day: 1);
         Assert.Equal([days[0]], DaysOf(Tick(undone, isHere: false, day: 1)));
 
         static Activity Tick(Activity activity, bool isHere, int day) =>
-            activity.After(activity.Door.SetAttendanceByDoorLink(activity.DoorLinkKey!, Id(1), isHere, Time(day)));
+            activity.After(
+                activity.CheckIn.SetAttendanceByCheckInLink(activity.DoorLinkKey!, Id(1), isHere, Time(day))
+            );
     }
 
     private static DateOnly[] DaysOf(Activity activity) => [.. activity.Timeline.DaysAttendedBy(activity.Of(1))];
 
     private static Activity Open(NewActivity activity) =>
         Propose(activity)
-            .After(it => it.Confirm(Editor(Sagatun), null, Noon))
+            .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon))
             .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon))
             .RegisterEach([1, 2]);
 

@@ -89,7 +89,7 @@ public class ChangingAnActivity
     public void a_past_activity_with_only_a_period_can_be_given_exact_times()
     {
         var past = Propose(Conference with { Time = new(null, null, "2025-09") })
-            .After(it => it.Confirm(Editor(Sagatun), null, Noon));
+            .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon));
         var known = past.After(
             past.Change(nothing with { Time = new(new(Starts.AddYears(-1), null), new(Ends.AddYears(-1), null), null) })
         );

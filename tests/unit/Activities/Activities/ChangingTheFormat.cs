@@ -86,7 +86,7 @@ public class ChangingTheFormat
         PoolPlan twice = new(3, [new(Sagatun, 1), new(Sagatun, 2)]);
         var change = ActivityChange.None with { Pools = new(twice, null, null) };
 
-        var saved = physical.EditAndReshape(
+        var saved = physical.EditWithScheduleChange(
             Editor(Sagatun),
             null,
             change,

@@ -23,19 +23,19 @@ public class ConfirmingAndOpening
     )
     {
         var activity = At(state);
-        Assert.Equal(confirmed, OutcomeCode(activity.Confirm(Editor(Sagatun), null, Noon)));
+        Assert.Equal(confirmed, OutcomeCode(activity.ConfirmAndPublish(Editor(Sagatun), null, Noon)));
         Assert.Equal(opened, OutcomeCode(activity.OpenRegistration(Editor(Sagatun), null, Noon)));
     }
 
     [Fact]
     public void confirming_and_opening_need_an_organisers_editor_and_the_current_revision()
     {
-        Assert.Equal("activity.not_organiser", OutcomeCode(Proposed.Confirm(Editor(Kbt), null, Noon)));
+        Assert.Equal("activity.not_organiser", OutcomeCode(Proposed.ConfirmAndPublish(Editor(Kbt), null, Noon)));
         Assert.Equal("activity.not_organiser", OutcomeCode(Confirmed.OpenRegistration(Editor(Bikuben), null, Noon)));
         Assert.Equal("role.editor_required", OutcomeCode(Confirmed.OpenRegistration(Reader(Kbt), null, Noon)));
         Assert.Equal(
             "precondition.failed",
-            OutcomeCode(Proposed.Confirm(Editor(Sagatun), Proposed.Revision + 1, Noon))
+            OutcomeCode(Proposed.ConfirmAndPublish(Editor(Sagatun), Proposed.Revision + 1, Noon))
         );
         Assert.Equal(
             "precondition.failed",
@@ -47,10 +47,19 @@ public class ConfirmingAndOpening
     [Fact]
     public void confirming_needs_a_date_unless_the_period_is_past_and_opening_needs_exact_times()
     {
-        Assert.Equal("activity.needs_times", OutcomeCode(InPeriod("2026-09").Confirm(Editor(Sagatun), null, Noon)));
-        Assert.Equal("activity.needs_times", OutcomeCode(InPeriod("2026").Confirm(Editor(Sagatun), null, Noon)));
-        Assert.Equal("yes", OutcomeCode(InPeriod("2026-09-15/2026-09-16").Confirm(Editor(Sagatun), null, Noon)));
-        var past = InPeriod("2022-09").After(it => it.Confirm(Editor(Sagatun), null, Noon));
+        Assert.Equal(
+            "activity.needs_times",
+            OutcomeCode(InPeriod("2026-09").ConfirmAndPublish(Editor(Sagatun), null, Noon))
+        );
+        Assert.Equal(
+            "activity.needs_times",
+            OutcomeCode(InPeriod("2026").ConfirmAndPublish(Editor(Sagatun), null, Noon))
+        );
+        Assert.Equal(
+            "yes",
+            OutcomeCode(InPeriod("2026-09-15/2026-09-16").ConfirmAndPublish(Editor(Sagatun), null, Noon))
+        );
+        var past = InPeriod("2022-09").After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon));
         Assert.Equal("activity.needs_times", OutcomeCode(past.OpenRegistration(Editor(Sagatun), null, Noon)));
     }
 

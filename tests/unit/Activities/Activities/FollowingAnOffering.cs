@@ -227,7 +227,7 @@ public class FollowingAnOffering
             Programme = days.Length > 1 ? sessions : [],
         };
         return Propose(plan)
-            .After(it => it.Confirm(Editor(Sagatun), null, Noon))
+            .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon))
             .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon))
             .RegisterEach(1);
     }

@@ -11,10 +11,13 @@ public class HoldingAndReporting
     [Fact]
     public void marking_as_held_needs_a_confirmed_started_activity_and_reporting_needs_a_held_one()
     {
-        Assert.Equal("activity.not_confirmed", OutcomeCode(Proposed.MarkAsHeld(Editor(Sagatun), null, Ends)));
-        Assert.Equal("activity.not_begun", OutcomeCode(Opened.MarkAsHeld(Editor(Sagatun), null, Starts.AddTicks(-1))));
-        Assert.Equal("yes", OutcomeCode(Opened.MarkAsHeld(Editor(Sagatun), null, Starts)));
-        Assert.Equal("yes", OutcomeCode(Confirmed.MarkAsHeld(Editor(Sagatun), null, Starts)));
+        Assert.Equal("activity.not_confirmed", OutcomeCode(Proposed.RecordAsHeld(Editor(Sagatun), null, Ends)));
+        Assert.Equal(
+            "activity.not_begun",
+            OutcomeCode(Opened.RecordAsHeld(Editor(Sagatun), null, Starts.AddTicks(-1)))
+        );
+        Assert.Equal("yes", OutcomeCode(Opened.RecordAsHeld(Editor(Sagatun), null, Starts)));
+        Assert.Equal("yes", OutcomeCode(Confirmed.RecordAsHeld(Editor(Sagatun), null, Starts)));
         Assert.Equal("activity.not_held", OutcomeCode(Opened.MarkAsReported(Editor(Sagatun), null, Ends)));
         Assert.Equal("activity.not_held", OutcomeCode(Proposed.MarkAsReported(Editor(Sagatun), null, Ends)));
     }
@@ -22,7 +25,7 @@ public class HoldingAndReporting
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
     public void a_cancelled_or_postponed_activity_cannot_be_held_reported_or_attended(ActivityShape shape)
     {
-        Assert.Equal("activity.is_halted", OutcomeCode(Opened.Halted(shape).MarkAsHeld(Editor(Sagatun), null, Ends)));
+        Assert.Equal("activity.is_halted", OutcomeCode(Opened.Halted(shape).RecordAsHeld(Editor(Sagatun), null, Ends)));
         Assert.Equal(
             "activity.not_held",
             OutcomeCode(Opened.Halted(shape).MarkAsReported(Editor(Sagatun), null, Ends))
@@ -38,33 +41,33 @@ public class HoldingAndReporting
     {
         var reported = Opened.Held().After(it => it.MarkAsReported(Editor(Kbt), null, Ends));
         Assert.Equal(ActivityState.Reported, reported.State);
-        Assert.Equal("so", OutcomeCode(Opened.Held().MarkAsHeld(Editor(Kbt), null, Ends)));
-        Assert.Equal("so", OutcomeCode(reported.MarkAsHeld(Editor(Kbt), null, Ends)));
+        Assert.Equal("so", OutcomeCode(Opened.Held().RecordAsHeld(Editor(Kbt), null, Ends)));
+        Assert.Equal("so", OutcomeCode(reported.RecordAsHeld(Editor(Kbt), null, Ends)));
         Assert.Equal("so", OutcomeCode(reported.MarkAsReported(Editor(Kbt), null, Ends)));
     }
 
     [Fact]
     public void the_attendance_count_can_be_recorded_and_corrected_even_after_reporting()
     {
-        var held = Opened.After(it => it.MarkAsHeld(Editor(Sagatun), null, Ends, new(70, null)));
+        var held = Opened.After(it => it.RecordAsHeld(Editor(Sagatun), null, Ends, new(70, null)));
         Assert.Equal((ActivityState.Held, 70), (held.State, PoolViews.Of(held)[0].Attended));
-        Assert.Equal("so", OutcomeCode(held.MarkAsHeld(Editor(Sagatun), null, Ends, new(70, null))));
-        Assert.Equal("so", OutcomeCode(held.MarkAsHeld(Editor(Sagatun), null, Ends)));
+        Assert.Equal("so", OutcomeCode(held.RecordAsHeld(Editor(Sagatun), null, Ends, new(70, null))));
+        Assert.Equal("so", OutcomeCode(held.RecordAsHeld(Editor(Sagatun), null, Ends)));
         Assert.Equal(
             "registration.no_such_mode",
-            OutcomeCode(held.MarkAsHeld(Editor(Sagatun), null, Ends, new(70, 5)))
+            OutcomeCode(held.RecordAsHeld(Editor(Sagatun), null, Ends, new(70, 5)))
         );
         var corrected = held.After(it => it.MarkAsReported(Editor(Kbt), null, Ends))
-            .After(it => it.MarkAsHeld(Editor(Sagatun), null, Ends, new(71, null)));
+            .After(it => it.RecordAsHeld(Editor(Sagatun), null, Ends, new(71, null)));
         Assert.Equal((ActivityState.Reported, 71), (corrected.State, PoolViews.Of(corrected)[0].Attended));
     }
 
     [Fact]
     public void holding_and_reporting_need_an_organisers_editor_and_the_current_revision()
     {
-        Assert.Equal("activity.not_organiser", OutcomeCode(Opened.MarkAsHeld(Editor(Bikuben), null, Ends)));
+        Assert.Equal("activity.not_organiser", OutcomeCode(Opened.RecordAsHeld(Editor(Bikuben), null, Ends)));
         Assert.Equal("role.editor_required", OutcomeCode(Opened.Held().MarkAsReported(Reader(Sagatun), null, Ends)));
-        Assert.Equal("precondition.failed", OutcomeCode(Opened.MarkAsHeld(Editor(Sagatun), 1, Ends)));
+        Assert.Equal("precondition.failed", OutcomeCode(Opened.RecordAsHeld(Editor(Sagatun), 1, Ends)));
         Assert.Equal("precondition.failed", OutcomeCode(Opened.Held().MarkAsReported(Editor(Sagatun), 1, Ends)));
     }
 
@@ -72,8 +75,8 @@ public class HoldingAndReporting
     public void a_past_activity_with_only_a_period_can_be_marked_as_held()
     {
         var past = Propose(Conference with { Time = new(null, null, "2022-09") })
-            .After(it => it.Confirm(Editor(Sagatun), null, Noon));
-        Assert.Equal(ActivityState.Held, past.After(it => it.MarkAsHeld(Editor(Sagatun), null, Noon)).State);
+            .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon));
+        Assert.Equal(ActivityState.Held, past.After(it => it.RecordAsHeld(Editor(Sagatun), null, Noon)).State);
     }
 
     [Fact]
@@ -98,13 +101,13 @@ public class HoldingAndReporting
     public void a_check_in_can_be_undone_until_the_activity_is_reported()
     {
         var current = come.After(it => it.Attendance.RecordAttendance(Editor(Kbt), Id(1), Starts));
-        var back = current.After(it => it.Attendance.TakeBackAttendance(Editor(Kbt), Id(1)));
+        var back = current.After(it => it.Attendance.RevertAttendance(Editor(Kbt), Id(1)));
         Assert.Equal(RegistrationState.Registered, back.Of(1).State);
-        Assert.Equal("so", OutcomeCode(back.Attendance.TakeBackAttendance(Editor(Kbt), Id(1))));
+        Assert.Equal("so", OutcomeCode(back.Attendance.RevertAttendance(Editor(Kbt), Id(1))));
         var reported = current
-            .After(it => it.MarkAsHeld(Editor(Kbt), null, Ends))
+            .After(it => it.RecordAsHeld(Editor(Kbt), null, Ends))
             .After(it => it.MarkAsReported(Editor(Kbt), null, Ends));
-        Assert.Equal("activity.is_over", OutcomeCode(reported.Attendance.TakeBackAttendance(Editor(Kbt), Id(1))));
+        Assert.Equal("activity.is_over", OutcomeCode(reported.Attendance.RevertAttendance(Editor(Kbt), Id(1))));
     }
 
     [Fact]
@@ -113,7 +116,7 @@ public class HoldingAndReporting
         var current = come.After(it => it.Attendance.RecordAttendance(Editor(Kbt), Id(1), Starts));
         Assert.Equal(
             "activity.not_organiser",
-            OutcomeCode(current.Attendance.TakeBackAttendance(Editor(Bikuben), Id(1)))
+            OutcomeCode(current.Attendance.RevertAttendance(Editor(Bikuben), Id(1)))
         );
     }
 
@@ -127,7 +130,7 @@ public class HoldingAndReporting
         Assert.Equal((RegistrationState.Attended, SeatCause.CameAnyway), (current.Of(2).State, current.Of(2).Cause));
         Assert.Equal((2, 1), (current.Seats.Physical!.Attended, current.Seats.Physical.Waiting));
 
-        var back = current.After(it => it.Attendance.TakeBackAttendance(Editor(Sagatun), Id(2)));
+        var back = current.After(it => it.Attendance.RevertAttendance(Editor(Sagatun), Id(2)));
         Assert.Equal(full.Of(2), back.Of(2));
         Assert.Equal(1, back.Seats.Physical!.WaitlistPosition(back.Of(2).Order));
     }
@@ -141,7 +144,7 @@ public class HoldingAndReporting
         Assert.Equal((RegistrationState.Registered, SeatCause.Withdrawal), (moved.Of(2).State, moved.Of(2).Cause));
         var back = moved
             .After(it => it.Attendance.RecordAttendance(Editor(Sagatun), Id(2), Starts))
-            .After(it => it.Attendance.TakeBackAttendance(Editor(Sagatun), Id(2)));
+            .After(it => it.Attendance.RevertAttendance(Editor(Sagatun), Id(2)));
         Assert.Equal((RegistrationState.Registered, SeatCause.Free), (back.Of(2).State, back.Of(2).Cause));
     }
 

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Activities;
 public class KeepingTheList
 {
     private static readonly Activity callFirst = Propose(Conference with { Pools = new(new(2, []), null, null) })
-        .After(it => it.Confirm(Editor(Sagatun), null, Noon));
+        .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon));
 
     private static readonly DateTimeOffset nextDay = Ends.AddDays(1);
 

@@ -10,7 +10,7 @@ public class LosingAClosedOrganiser
     [Fact]
     public void a_co_organiser_leaves_with_the_door_link_and_the_seats_stay()
     {
-        var before = Opened.RegisterEach(1).After(it => it.Door.MakeDoorLink(Editor(Kbt), "door", Noon));
+        var before = Opened.RegisterEach(1).After(it => it.CheckIn.CreateCheckInLink(Editor(Kbt), "door", Noon));
 
         var after = before.After(Leave(before, Kbt));
 

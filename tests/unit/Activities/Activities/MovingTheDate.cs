@@ -19,7 +19,7 @@ public class MovingTheDate
                 Pools = new(new(2, []), null, null),
             }
         )
-        .After(it => it.Confirm(Editor(Sagatun), null, Noon))
+        .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon))
         .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon))
         .RegisterEach([1, 2, 3]);
 
@@ -125,7 +125,7 @@ public class MovingTheDate
     public void a_public_activity_with_only_a_period_can_get_exact_times()
     {
         var past = Propose(Conference with { Time = new(null, null, "2025") })
-            .After(it => it.Confirm(Editor(Sagatun), null, Noon));
+            .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon));
         Assert.Equal(
             new PlannedTime(november, november.AddHours(7), null),
             past.Reshaped(To(ActivityShape.Physical).At(november, november.AddHours(7))).Times

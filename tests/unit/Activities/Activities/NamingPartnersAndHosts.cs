@@ -27,7 +27,7 @@ public class NamingPartnersAndHosts
     {
         var draft = Edit(Proposed, In(Bikuben));
 
-        var published = Checked(draft, draft.Confirm(Editor(Sagatun), null, Noon));
+        var published = Checked(draft, draft.ConfirmAndPublish(Editor(Sagatun), null, Noon));
 
         Assert.Empty(draft.Mentions.Unanswered);
         Assert.Equal("activity.not_found", OutcomeCode(Say(draft, Bikuben, agrees: false)));

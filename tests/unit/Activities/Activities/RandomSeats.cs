@@ -323,7 +323,7 @@ public class RandomSeats
                 _random.Next(2) == 0 ? Unanswered.Keep : Unanswered.Release,
                 "Nytt"
             );
-            return Take("reshape", _it.Reshape(Editor(Sagatun), null, change, "hash", _now), () =>
+            return Take("reshape", _it.DecideScheduleChange(Editor(Sagatun), null, change, "hash", _now), () =>
             {
                 Plan();
                 _model.Rehouse(Gives);

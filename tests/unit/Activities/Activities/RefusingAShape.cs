@@ -23,19 +23,23 @@ public class RefusingAShape
     {
         Assert.Equal(
             "activity.not_organiser",
-            OutcomeCode(Opened.Reshape(Editor(Varres), null, To(ActivityShape.Digital), "hash", Noon))
+            OutcomeCode(Opened.DecideScheduleChange(Editor(Varres), null, To(ActivityShape.Digital), "hash", Noon))
         );
         Assert.Equal(
             "role.editor_required",
-            OutcomeCode(Opened.Reshape(Reader(Kbt), null, To(ActivityShape.Digital), "hash", Noon))
+            OutcomeCode(Opened.DecideScheduleChange(Reader(Kbt), null, To(ActivityShape.Digital), "hash", Noon))
         );
         Assert.Equal(
             "precondition.failed",
-            OutcomeCode(Opened.Reshape(Editor(Kbt), Opened.Revision - 1, To(ActivityShape.Digital), "hash", Noon))
+            OutcomeCode(
+                Opened.DecideScheduleChange(Editor(Kbt), Opened.Revision - 1, To(ActivityShape.Digital), "hash", Noon)
+            )
         );
         Assert.Equal(
             "yes",
-            OutcomeCode(Opened.Reshape(Editor(Kbt), Opened.Revision, To(ActivityShape.Digital), "hash", Noon))
+            OutcomeCode(
+                Opened.DecideScheduleChange(Editor(Kbt), Opened.Revision, To(ActivityShape.Digital), "hash", Noon)
+            )
         );
     }
 

@@ -38,7 +38,7 @@ public class RemovingAnOrganiser
     [Fact]
     public void a_removal_ends_the_door_link_keeps_the_seats_and_notifies_only_the_removed_centre()
     {
-        var before = Opened.RegisterEach(1).After(it => it.Door.MakeDoorLink(Editor(Kbt), "door", Noon));
+        var before = Opened.RegisterEach(1).After(it => it.CheckIn.CreateCheckInLink(Editor(Kbt), "door", Noon));
 
         var removed = before.After(it => Remove(it, Kbt));
 
@@ -111,7 +111,7 @@ public class RemovingAnOrganiser
         switch (random.Next(20))
         {
             case 0:
-                return activity.Confirm(Editor(Sagatun), null, Noon);
+                return activity.ConfirmAndPublish(Editor(Sagatun), null, Noon);
             case < 9:
                 return Answer(activity, other, agrees: random.Next(3) > 0);
             case < 15:

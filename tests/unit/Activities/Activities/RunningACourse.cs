@@ -261,7 +261,7 @@ public class RunningACourse
 
         var decision = checks.EnforceAndAddNotifications(
             course,
-            course.MarkAsHeld(checks.By, null, now, new(9, null), asksParticipants: true),
+            course.RecordAsHeld(checks.By, null, now, new(9, null), asksParticipants: true),
             now
         );
 
@@ -270,7 +270,7 @@ public class RunningACourse
         Assert.Equal(isHeld, after.Reporting.OpensEvaluation);
         Assert.Equal(isHeld, decision.Statements is { IsEmpty: false });
         Assert.Equal(9, after.Reporting.HeadCount!.Physical);
-        Assert.Equal("so", OutcomeCode(after.MarkAsHeld(checks.By, null, now, new(9, null))));
+        Assert.Equal("so", OutcomeCode(after.RecordAsHeld(checks.By, null, now, new(9, null))));
     }
 
     [Theory, InlineData(8), InlineData(22)]
@@ -278,7 +278,7 @@ public class RunningACourse
     {
         var now = Starts.AddDays(today);
         var change = same with { Days = [Move(7, 28)] };
-        var counted = course.After(course.MarkAsHeld(Editor(Sagatun), null, Ends.AddDays(7), new(2, null)));
+        var counted = course.After(course.RecordAsHeld(Editor(Sagatun), null, Ends.AddDays(7), new(2, null)));
 
         var moved = course.Reshaped(change, now);
 

@@ -42,7 +42,7 @@ public class StartingItAgain
 
     private static readonly Activity held = Propose(course)
         .After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt))
-        .After(it => it.Confirm(Editor(Sagatun), null, Noon))
+        .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon))
         .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon))
         .RegisterEach([1, 2]);
 

@@ -14,7 +14,7 @@ public class TellingOfAnActivity
     private const string Said = "joined  left ";
 
     private static readonly Activity past = Propose(Conference with { Time = new(null, null, "2022-09") });
-    private static readonly Activity over = past.After(it => it.Confirm(Editor(Sagatun), null, Noon));
+    private static readonly Activity over = past.After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon));
 
     private static readonly Row[] rows =
     [
@@ -29,12 +29,12 @@ public class TellingOfAnActivity
         new(
             "confirms",
             Proposed.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt)),
-            it => it.Confirm(Editor(Sagatun), null, Noon),
+            it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon),
             "joined kbt left "
         ),
-        new("confirms what is over", past, it => it.Confirm(Editor(Sagatun), null, Noon), Nothing),
+        new("confirms what is over", past, it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon), Nothing),
         new("becomes digital when it is over", over, it => it.Reshape(To(ActivityShape.Digital)), Nothing),
-        new("is held when it is over", over, it => it.MarkAsHeld(Editor(Sagatun), null, Noon), Nothing),
+        new("is held when it is over", over, it => it.RecordAsHeld(Editor(Sagatun), null, Noon), Nothing),
         new(
             "gets a date to come when it is over",
             over,
@@ -92,7 +92,7 @@ public class TellingOfAnActivity
             it => it.ApplyDueChanges(ReleaseOfShares.Instant!.Value),
             Nothing
         ),
-        new("is held", Opened, it => it.MarkAsHeld(Editor(Sagatun), null, Ends), Nothing),
+        new("is held", Opened, it => it.RecordAsHeld(Editor(Sagatun), null, Ends), Nothing),
         new("is reported", Opened.Held(), it => it.MarkAsReported(Editor(Sagatun), null, Ends), Nothing),
         new("leaves when it was held", Opened.Held(), it => it.DeclineOrWithdraw(Editor(Kbt), Kbt), "joined  left kbt"),
     ];

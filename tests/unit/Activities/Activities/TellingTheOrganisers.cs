@@ -53,11 +53,16 @@ public partial class TellingTheOrganisers
             it => it.Change(new(Profile with { Title = "Ny" }, null, null, null, null, null)),
             ""
         ),
-        new("confirms", asked, it => it.Confirm(Editor(Kbt), null, Noon), "activity.confirmed: sagatun kbt varres"),
+        new(
+            "confirms",
+            asked,
+            it => it.ConfirmAndPublish(Editor(Kbt), null, Noon),
+            "activity.confirmed: sagatun kbt varres"
+        ),
         new(
             "confirms when one has declined",
             asked.After(it => it.DeclineOrWithdraw(Editor(Varres), Varres)),
-            it => it.Confirm(Editor(Kbt), null, Noon),
+            it => it.ConfirmAndPublish(Editor(Kbt), null, Noon),
             "activity.confirmed: sagatun kbt"
         ),
         new(
@@ -82,7 +87,7 @@ public partial class TellingTheOrganisers
         ),
         new("opens", Confirmed, it => it.OpenRegistration(Editor(Sagatun), null, Noon), ""),
         new("registers", Opened, it => it.SignUps.Register(Person(1), Id(1), SeatRequest(), [], Noon), ""),
-        new("holds", Opened, it => it.MarkAsHeld(Editor(Sagatun), null, Ends), ""),
+        new("holds", Opened, it => it.RecordAsHeld(Editor(Sagatun), null, Ends), ""),
     ];
 
     public static TheoryData<string> Steps => [.. rows.Select(it => it.Step)];

@@ -119,7 +119,7 @@ public class TheConferenceOf2023
             .Aggregate(held.After(it => it.ApplyDueChanges(noon.AddDays(7))), (it, number) =>
                 it.After(current => current.Attendance.RecordAttendance(Editor(centres[0]), Id(number), starts))
             )
-            .After(it => it.MarkAsHeld(Editor(centres[1]), null, end))
+            .After(it => it.RecordAsHeld(Editor(centres[1]), null, end))
             .After(it => it.MarkAsReported(Editor(centres[2]), null, end));
         var forgotten = reported.After(it => it.ApplyDueChanges(end.AddDays(SeatRules.Usual.RetentionDays)));
         Assert.Equal(
@@ -136,7 +136,7 @@ public class TheConferenceOf2023
     public void going_back_to_physical_restores_the_original_seats_and_waiting_list()
     {
         var back = held.After(it =>
-            it.Reshape(Editor(centres[0]), null, To(ActivityShape.Physical, seats), "hash", noon)
+            it.DecideScheduleChange(Editor(centres[0]), null, To(ActivityShape.Physical, seats), "hash", noon)
         );
         Assert.Equal(
             waited.Seats.All.Values.Select(it => (it.Id, it.State, it.Mode)),
@@ -146,7 +146,7 @@ public class TheConferenceOf2023
     }
 
     private static Decision<ActivityEvent> Become(Activity activity) =>
-        activity.Reshape(Editor(centres[0]), null, overTheNet, "hash", noon);
+        activity.DecideScheduleChange(Editor(centres[0]), null, overTheNet, "hash", noon);
 
     private static ActivityFormat Planned() =>
         Enum.Parse<ActivityFormat>(real.GetProperty("plannedFormat").GetString()!, ignoreCase: true);
@@ -159,7 +159,7 @@ public class TheConferenceOf2023
             .Aggregate(proposed, (it, centre) =>
                 it.After(current => current.AcceptCoOrganising(Editor(centre), centre))
             )
-            .After(it => it.Confirm(Editor(centres[0]), null, noon))
+            .After(it => it.ConfirmAndPublish(Editor(centres[0]), null, noon))
             .After(it => it.OpenRegistration(Editor(centres[0]), null, noon));
         return Enumerable
             .Range(1, interested)

@@ -92,7 +92,9 @@ public class TheUpdateOnAnActivity
         Assert.StartsWith(
             "Konferanse.",
             Of(
-                Proposed.Reshaped(To(ActivityShape.Digital)).After(it => it.Confirm(Editor(Sagatun), null, Noon)),
+                Proposed
+                    .Reshaped(To(ActivityShape.Digital))
+                    .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon)),
                 Reason
             ).Body,
             StringComparison.Ordinal
@@ -191,7 +193,7 @@ public class TheUpdateOnAnActivity
     private static Activity With(ActivityProfile profile) =>
         Propose(Conference with { Profile = profile })
             .After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt))
-            .After(it => it.Confirm(Editor(Sagatun), null, Noon));
+            .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon));
 
     private static Activity In(string language, Activity activity) =>
         activity with

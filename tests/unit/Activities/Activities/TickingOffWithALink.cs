@@ -8,7 +8,7 @@ public class TickingOffWithALink
     private static readonly Caller organiser = Editor(Sagatun) with { Person = new("per-00000009") };
     private static readonly Activity come = Opened
         .RegisterEach(1)
-        .After(it => it.Door.MakeDoorLink(organiser, "one", Noon));
+        .After(it => it.CheckIn.CreateCheckInLink(organiser, "one", Noon));
 
     [Theory]
     [InlineData(Role.Editor, 2, 1, true)]
@@ -24,7 +24,7 @@ public class TickingOffWithALink
     )
     {
         var link = Opened
-            .After(it => it.Door.MakeDoorLink(organiser with { Generation = 2 }, "one", Noon, demotions: 1))
+            .After(it => it.CheckIn.CreateCheckInLink(organiser with { Generation = 2 }, "one", Noon, demotions: 1))
             .DoorLinkKey!;
 
         Assert.Equal(works, link.IsBackedBy(new(role, generation, OldestGeneration: 0) { Demotions = demotions }));
@@ -39,7 +39,7 @@ public class TickingOffWithALink
     [Fact]
     public void the_check_in_link_records_attendance_and_can_undo_the_check_in()
     {
-        var attended = come.Door.SetAttendanceByDoorLink(come.DoorLinkKey!, Id(1), isHere: true, Starts);
+        var attended = come.CheckIn.SetAttendanceByCheckInLink(come.DoorLinkKey!, Id(1), isHere: true, Starts);
         Assert.Equal(
             "recorded the attendance of reg-00000001 at the activity act-1, with the link for the door that per-00000009 made",
             new ActivityDefinition().AuditSentence("act-1", attended.Events.Single())
@@ -48,14 +48,14 @@ public class TickingOffWithALink
         Assert.Equal(
             RegistrationState.Registered,
             come.After(attended)
-                .After(it => it.Door.SetAttendanceByDoorLink(it.DoorLinkKey!, Id(1), isHere: false, Starts))
+                .After(it => it.CheckIn.SetAttendanceByCheckInLink(it.DoorLinkKey!, Id(1), isHere: false, Starts))
                 .Of(1)
                 .State
         );
         Assert.Equal(
             "so",
             OutcomeCode(
-                come.After(attended).Door.SetAttendanceByDoorLink(come.DoorLinkKey!, Id(1), isHere: true, Starts)
+                come.After(attended).CheckIn.SetAttendanceByCheckInLink(come.DoorLinkKey!, Id(1), isHere: true, Starts)
             )
         );
     }
@@ -63,25 +63,28 @@ public class TickingOffWithALink
     [Fact]
     public void only_the_latest_check_in_link_works_and_only_organisers_manage_links()
     {
-        var later = come.After(it => it.Door.MakeDoorLink(Editor(Kbt), "two", Noon));
+        var later = come.After(it => it.CheckIn.CreateCheckInLink(Editor(Kbt), "two", Noon));
         Assert.Equal(
             "activity.no_door_link",
-            OutcomeCode(later.Door.SetAttendanceByDoorLink(come.DoorLinkKey!, Id(1), isHere: true, Starts))
+            OutcomeCode(later.CheckIn.SetAttendanceByCheckInLink(come.DoorLinkKey!, Id(1), isHere: true, Starts))
         );
         Assert.Equal(
             "yes",
-            OutcomeCode(later.Door.SetAttendanceByDoorLink(later.DoorLinkKey!, Id(1), isHere: true, Starts))
+            OutcomeCode(later.CheckIn.SetAttendanceByCheckInLink(later.DoorLinkKey!, Id(1), isHere: true, Starts))
         );
         Assert.Equal(
             "activity.no_door_link",
             OutcomeCode(
                 later
-                    .After(it => it.Door.WithdrawDoorLink(organiser))
-                    .Door.SetAttendanceByDoorLink(later.DoorLinkKey!, Id(1), isHere: true, Starts)
+                    .After(it => it.CheckIn.RevokeCheckInLink(organiser))
+                    .CheckIn.SetAttendanceByCheckInLink(later.DoorLinkKey!, Id(1), isHere: true, Starts)
             )
         );
-        Assert.Equal("activity.not_organiser", OutcomeCode(later.Door.WithdrawDoorLink(Editor(Bikuben))));
-        Assert.Equal("activity.not_organiser", OutcomeCode(later.Door.MakeDoorLink(Editor(Bikuben), "three", Noon)));
+        Assert.Equal("activity.not_organiser", OutcomeCode(later.CheckIn.RevokeCheckInLink(Editor(Bikuben))));
+        Assert.Equal(
+            "activity.not_organiser",
+            OutcomeCode(later.CheckIn.CreateCheckInLink(Editor(Bikuben), "three", Noon))
+        );
     }
 
     [Fact]
@@ -91,7 +94,7 @@ public class TickingOffWithALink
 
         Assert.Equal(
             "activity.no_door_link",
-            OutcomeCode(left.Door.SetAttendanceByDoorLink(come.DoorLinkKey!, Id(1), isHere: true, Starts))
+            OutcomeCode(left.CheckIn.SetAttendanceByCheckInLink(come.DoorLinkKey!, Id(1), isHere: true, Starts))
         );
     }
 
@@ -103,7 +106,7 @@ public class TickingOffWithALink
 
         Assert.Equal(
             "yes",
-            OutcomeCode(declined.Door.SetAttendanceByDoorLink(come.DoorLinkKey!, Id(1), isHere: true, Starts))
+            OutcomeCode(declined.CheckIn.SetAttendanceByCheckInLink(come.DoorLinkKey!, Id(1), isHere: true, Starts))
         );
     }
 
@@ -111,22 +114,22 @@ public class TickingOffWithALink
     public void the_check_in_link_works_until_the_end_of_the_day_after_the_activity()
     {
         DateTimeOffset midnight = new(2026, 9, 16, 22, 0, 0, TimeSpan.Zero);
-        Assert.Equal(midnight, come.Door.LinkExpiresAt);
+        Assert.Equal(midnight, come.CheckIn.LinkExpiresAt);
         Assert.Equal(
             "yes",
             OutcomeCode(
-                come.Door.SetAttendanceByDoorLink(come.DoorLinkKey!, Id(1), isHere: true, midnight.AddTicks(-1))
+                come.CheckIn.SetAttendanceByCheckInLink(come.DoorLinkKey!, Id(1), isHere: true, midnight.AddTicks(-1))
             )
         );
         Assert.Equal(
             "activity.no_door_link",
-            OutcomeCode(come.Door.SetAttendanceByDoorLink(come.DoorLinkKey!, Id(1), isHere: true, midnight))
+            OutcomeCode(come.CheckIn.SetAttendanceByCheckInLink(come.DoorLinkKey!, Id(1), isHere: true, midnight))
         );
-        Assert.Equal("activity.is_over", OutcomeCode(come.Door.MakeDoorLink(organiser, "two", midnight)));
+        Assert.Equal("activity.is_over", OutcomeCode(come.CheckIn.CreateCheckInLink(organiser, "two", midnight)));
         DateTimeOffset opens = Starts.AddHours(-3);
         Assert.Equal(
             [false, true, true, false],
-            new[] { opens.AddTicks(-1), opens, midnight.AddTicks(-1), midnight }.Select(come.Door.IsCheckInOpen)
+            new[] { opens.AddTicks(-1), opens, midnight.AddTicks(-1), midnight }.Select(come.CheckIn.IsCheckInOpen)
         );
     }
 
@@ -135,19 +138,21 @@ public class TickingOffWithALink
     public void the_check_in_link_pauses_during_a_postponement_and_works_on_the_new_date()
     {
         var postponed = come.Halted();
-        Assert.Null(postponed.Door.LinkExpiresAt);
-        Assert.False(postponed.Door.IsCheckInOpen(Starts));
+        Assert.Null(postponed.CheckIn.LinkExpiresAt);
+        Assert.False(postponed.CheckIn.IsCheckInOpen(Starts));
         Assert.Equal(
             "activity.is_halted",
-            OutcomeCode(postponed.Door.SetAttendanceByDoorLink(come.DoorLinkKey!, Id(1), isHere: true, Starts))
+            OutcomeCode(postponed.CheckIn.SetAttendanceByCheckInLink(come.DoorLinkKey!, Id(1), isHere: true, Starts))
         );
 
         var moved = postponed.Reshaped(To(ActivityShape.Physical).At(Starts.AddDays(30)), Starts.AddDays(5));
 
         Assert.Equal(
             "yes",
-            OutcomeCode(moved.Door.SetAttendanceByDoorLink(come.DoorLinkKey!, Id(1), isHere: true, Starts.AddDays(30)))
+            OutcomeCode(
+                moved.CheckIn.SetAttendanceByCheckInLink(come.DoorLinkKey!, Id(1), isHere: true, Starts.AddDays(30))
+            )
         );
-        Assert.True(moved.Door.IsCheckInOpen(Starts.AddDays(30)));
+        Assert.True(moved.CheckIn.IsCheckInOpen(Starts.AddDays(30)));
     }
 }

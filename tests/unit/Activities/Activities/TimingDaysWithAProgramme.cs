@@ -51,7 +51,7 @@ public class TimingDaysWithAProgramme
     {
         var change = ActivityChange.None with { Programme = [.. Sessions(programme)] };
 
-        var saved = conference.EditAndReshape(
+        var saved = conference.EditWithScheduleChange(
             Editor(Sagatun),
             null,
             change,
@@ -105,7 +105,7 @@ public class TimingDaysWithAProgramme
     {
         var change = ActivityChange.None with { Programme = [.. Sessions(programme)] };
         return conference.After(
-            conference.EditAndReshape(Editor(Sagatun), null, change, shape, "hash", ActivityContext.Empty, Noon)
+            conference.EditWithScheduleChange(Editor(Sagatun), null, change, shape, "hash", ActivityContext.Empty, Noon)
         );
     }
 

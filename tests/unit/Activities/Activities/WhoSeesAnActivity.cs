@@ -47,11 +47,20 @@ public class WhoSeesAnActivity
                     Noon
                 ),
                 Proposed.DeclineOrWithdraw(Editor(Bikuben), Bikuben),
-                Proposed.Confirm(Editor(Bikuben), 7, Noon),
+                Proposed.ConfirmAndPublish(Editor(Bikuben), 7, Noon),
                 Proposed.OpenRegistration(Editor(Bikuben), 7, Noon),
-                Proposed.MarkAsHeld(Editor(Bikuben), 7, Noon),
+                Proposed.RecordAsHeld(Editor(Bikuben), 7, Noon),
                 Proposed.MarkAsReported(Editor(Bikuben), 7, Noon),
-                Proposed.Reshape(Editor(Bikuben), 7, To(ActivityShape.Digital) with { Reason = "" }, "", Noon),
+                Proposed.DecideScheduleChange(
+                    Editor(Bikuben),
+                    7,
+                    To(ActivityShape.Digital) with
+                    {
+                        Reason = "",
+                    },
+                    "",
+                    Noon
+                ),
                 Proposed.SignUps.Register(Person(1), Id(1), SeatRequest(party: 99), [], Noon),
                 Proposed.Attendance.RecordAttendance(Editor(Bikuben), Id(1), Noon),
             ],

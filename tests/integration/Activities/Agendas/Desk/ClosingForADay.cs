@@ -425,7 +425,7 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
         var id = await _day.AddActivity("Felleskveld", 18, partner: partner);
         var activity = gateway.Services.GetRequiredService<IGrainFactory>().Activity(new ActivityId(id));
 
-        var refusal = await activity.SetDays(
+        var refusal = await activity.CancelOrRestoreDays(
             new(TestCaller.Editor(new(partner)), "cancel", ""),
             new([_day.Today], IsCancelled: true, "Stengt"),
             default

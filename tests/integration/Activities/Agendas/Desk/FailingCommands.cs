@@ -15,7 +15,7 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter, 
 {
     private static readonly string[] commands =
     [
-        nameof(IActivityDays.SetDays),
+        nameof(IActivityDays.CancelOrRestoreDays),
         nameof(IActivityDays.ExemptFromClosing),
         nameof(IActivityDays.OverruleVenueClosing),
         nameof(IOfferingGrain.CancelTimes),

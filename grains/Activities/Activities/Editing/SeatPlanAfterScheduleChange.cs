@@ -4,7 +4,7 @@ namespace NetworkBackend.Activities;
 
 /// <summary>The seats that an activity has after a change of its format or schedule. Pure.</summary>
 /// <param name="activity">The activity before the change.</param>
-internal sealed class ReshapedSeatPlan(Activity activity)
+internal sealed class SeatPlanAfterScheduleChange(Activity activity)
 {
     /// <param name="halts">True if it is postponed or cancelled, which keeps its seats.</param>
     /// <param name="newSharesUntil">When reserved seats are released, if the activity has no such time yet.</param>

@@ -4,7 +4,7 @@ namespace NetworkBackend.Activities;
 
 /// <summary>What a change of format or schedule does to each registration. None is lost. Pure.</summary>
 /// <param name="activity">The activity before the change.</param>
-internal sealed class ReshapedRegistrations(Activity activity, DateTimeOffset now)
+internal sealed class RegistrationsAfterScheduleChange(Activity activity, DateTimeOffset now)
 {
     /// <summary>The events that follow from the change. Registrations that keep their state are not included.</summary>
     public IEnumerable<ActivityEvent> ListEvents(Activity reshaped, PlannedSeats seats, bool moved)

@@ -7,7 +7,7 @@ namespace NetworkBackend.Activities;
 
 /// <summary>The link with which volunteers record attendance. Pure.</summary>
 /// <param name="currentLink">Null if there is none.</param>
-internal sealed class DoorCheckIn(
+internal sealed class CheckInRules(
     CheckInLinkKey? currentLink,
     AttendanceRules attendance,
     ActivityTimeline timeline,
@@ -31,7 +31,7 @@ internal sealed class DoorCheckIn(
         && !(LinkExpiresAt <= now);
 
     /// <summary>The door counts one day at a time, so somebody who came on other days is still expected.</summary>
-    public RegistrationState StateAtTheDoor(Registration registration, DateTimeOffset now)
+    public RegistrationState StateAtCheckIn(Registration registration, DateTimeOffset now)
     {
         if (registration.State != RegistrationState.Attended || attendance.DayToRecord(day: null, now) is not { } today)
         {
@@ -43,7 +43,7 @@ internal sealed class DoorCheckIn(
             : RegistrationState.Registered;
     }
 
-    public Decision<ActivityEvent> MakeDoorLink(Caller by, string id, DateTimeOffset now, int? demotions = null)
+    public Decision<ActivityEvent> CreateCheckInLink(Caller by, string id, DateTimeOffset now, int? demotions = null)
     {
         var refusal = rightsOf(by).OrganiserRefusal
             ?? (LinkExpiresAt <= now ? ActivityRefusals.IsOver : null)
@@ -57,7 +57,7 @@ internal sealed class DoorCheckIn(
         return new CheckInLinkCreated(link with { Demotions = demotions });
     }
 
-    public Decision<ActivityEvent> WithdrawDoorLink(Caller by)
+    public Decision<ActivityEvent> RevokeCheckInLink(Caller by)
     {
         if (rightsOf(by).OrganiserRefusal is { } refusal)
         {
@@ -68,7 +68,7 @@ internal sealed class DoorCheckIn(
     }
 
     /// <summary>Records an attendance with a link, or reverts it, as far as whoever made the link may.</summary>
-    public Decision<ActivityEvent> SetAttendanceByDoorLink(
+    public Decision<ActivityEvent> SetAttendanceByCheckInLink(
         CheckInLinkKey link,
         RegistrationId id,
         bool isHere,
@@ -77,12 +77,12 @@ internal sealed class DoorCheckIn(
     {
         if (currentLink != link || LinkExpiresAt <= now)
         {
-            return ActivityRefusals.NoDoorLink;
+            return ActivityRefusals.NoCheckInLink;
         }
 
         var decision = isHere
             ? attendance.RecordAttendance(link.MakerAsCaller, id, now)
-            : attendance.TakeBackAttendance(link.MakerAsCaller, id, attendance.DayToRecord(day: null, now));
+            : attendance.RevertAttendance(link.MakerAsCaller, id, attendance.DayToRecord(day: null, now));
         return decision with
         {
             Events = [.. decision.Events.Select(it => it is SeatsChanged seats ? seats with { Door = link } : it)],

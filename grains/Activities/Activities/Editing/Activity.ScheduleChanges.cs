@@ -3,7 +3,6 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Deadlines;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Offerings;
-using NetworkBackend.StaffTasks;
 
 namespace NetworkBackend.Activities;
 
@@ -22,7 +21,7 @@ internal sealed partial record Activity
     {
         var explained = change with { Reason = reason.Body };
         var isVenueMissing = IsVenueMissing(change.Location, venues);
-        return Reshape(by, basedOn, explained, reason.Hash, now, venues, isVenueMissing).Storing(reason);
+        return DecideScheduleChange(by, basedOn, explained, reason.Hash, now, venues, isVenueMissing).Storing(reason);
     }
 
     /// <summary>
@@ -34,7 +33,7 @@ internal sealed partial record Activity
     /// <param name="reasonHash">The hash of the reason's text.</param>
     /// <param name="venues">The centres that can be venues, if the place may change.</param>
     /// <param name="isVenueMissing">True if a centre that is newly named as the venue does not exist.</param>
-    public Decision<ActivityEvent> Reshape(
+    public Decision<ActivityEvent> DecideScheduleChange(
         Caller by,
         long? basedOn,
         ScheduleChange change,
@@ -42,10 +41,10 @@ internal sealed partial record Activity
         DateTimeOffset now,
         VenueLookup? venues = null,
         bool isVenueMissing = false
-    ) => new Reshaping(this, by, reasonHash, now).Decide(basedOn, change, venues, isVenueMissing);
+    ) => new ScheduleChangeRules(this, by, reasonHash, now).Decide(basedOn, change, venues, isVenueMissing);
 
     /// <summary>An edit together with the format, state and schedule: all of it is recorded, or nothing.</summary>
-    public Decision<ActivityEvent> EditAndReshape(
+    public Decision<ActivityEvent> EditWithScheduleChange(
         Caller by,
         long? basedOn,
         ActivityChange change,
@@ -53,7 +52,7 @@ internal sealed partial record Activity
         string reasonHash,
         ActivityContext context,
         DateTimeOffset now
-    ) => new Reshaping(this, by, reasonHash, now).DecideWithEdit(basedOn, change, shape, context);
+    ) => new ScheduleChangeRules(this, by, reasonHash, now).DecideWithEdit(basedOn, change, shape, context);
 
     public Refusal? CheckShapeInput(ScheduleChange change)
     {
@@ -79,7 +78,7 @@ internal sealed partial record Activity
         return Phase == ActivityPhase.Open && !isNeeded ? new RegistrationClosed(now) : Decision.AlreadySo;
     }
 
-    public Decision<ActivityEvent> ApplyRemainingEditAfterReshape(
+    public Decision<ActivityEvent> ApplyRemainingEdit(
         Caller by,
         ActivityChange change,
         ActivityContext context,
@@ -95,60 +94,6 @@ internal sealed partial record Activity
 
         // The shape has brought the new programme, but versions and erasure go by this event.
         return edited.Then(_ => new ActivityChanged(Facts!, SeatRules, now));
-    }
-
-    private Activity WithOrganisersNotified(
-        ImmutableArray<OrganisationId> notifiedIds,
-        TaskEventKind kind,
-        OrganisationId? by
-    ) =>
-        this with
-        {
-            ChangeUnreadBy = [.. ChangeUnreadBy.Union(notifiedIds)],
-            Notices = Notices.WithNotice(notifiedIds, kind, by),
-        };
-
-    private Activity WithOrganisersNotified(OrganisersTold told)
-    {
-        var kind = told switch
-        {
-            { HasNewTitle: true } => TaskEventKind.Renamed,
-            { By: null } => TaskEventKind.Changed,
-            _ => TaskEventKind.Declined,
-        };
-        return WithOrganisersNotified(told.Organisers, kind, told.By);
-    }
-
-    private Activity WithOrganisersNotified(ActivityReshaped reshaped)
-    {
-        if (reshaped.Told is not { } notifiedIds)
-        {
-            return this;
-        }
-
-        var declines = Notices.WithOnlyDeclines();
-        var before = this with { ChangeUnreadBy = [.. declines.Recipients().Distinct()], Notices = declines };
-        var kind = reshaped.To == ActivityShape.Cancelled ? TaskEventKind.Cancelled : TaskEventKind.Changed;
-        return before.WithOrganisersNotified(notifiedIds, kind, reshaped.By);
-    }
-
-    private Activity WithChangesSeenBy(OrganisationId organiser) =>
-        this with
-        {
-            ChangeUnreadBy = ChangeUnreadBy.Remove(organiser),
-            Notices = Notices.WithoutNoticesTo(organiser),
-        };
-
-    /// <summary>A decline that was taken back before the owner saw it needs no notice.</summary>
-    private Activity WithoutDeclineNoticeFrom(OrganisationId organisation)
-    {
-        var rest = Notices.WithoutDeclineOf(organisation);
-        var wasOnlyNotice = rest.UnseenBy(Owner).IsEmpty && !Notices.UnseenBy(Owner).IsEmpty;
-        return this with
-        {
-            ChangeUnreadBy = wasOnlyNotice ? ChangeUnreadBy.Remove(Owner) : ChangeUnreadBy,
-            Notices = rest,
-        };
     }
 
     public static AttendanceMode OppositeMode(AttendanceMode mode) =>

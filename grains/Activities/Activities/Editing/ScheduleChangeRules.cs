@@ -4,9 +4,9 @@ namespace NetworkBackend.Activities;
 
 /// <summary>The rules for a change of an activity's format, state or schedule. Pure.</summary>
 /// <param name="reasonHash">The hash of the reason's text.</param>
-internal sealed class Reshaping(Activity activity, Caller by, string reasonHash, DateTimeOffset now)
+internal sealed class ScheduleChangeRules(Activity activity, Caller by, string reasonHash, DateTimeOffset now)
 {
-    /// <inheritdoc cref="Activity.Reshape"/>
+    /// <inheritdoc cref="Activity.DecideScheduleChange"/>
     public Decision<ActivityEvent> Decide(
         long? basedOn,
         ScheduleChange change,
@@ -35,14 +35,14 @@ internal sealed class Reshaping(Activity activity, Caller by, string reasonHash,
                 : Decision.AlreadySo;
         var reshaped =
             !hasOtherPlace && ChangesOnlyReason(change) && reasonHash != activity.ReasonHash
-                ? edited.Then(_ => activity.CorrectReshapeReason(reasonHash, now))
-                : edited.Then(events => After(events).ReshapeWithReason(change, hasOtherPlace));
+                ? edited.Then(_ => activity.CorrectScheduleChangeReason(reasonHash, now))
+                : edited.Then(events => After(events).ChangeWithReason(change, hasOtherPlace));
         return reshaped
             .Then(_ => activity.ConfirmScheduleAfterRestore(Activity.HasTimeAndPlace(change), now))
             .WithFallbackRefusal(Activity.CheckVenueExists(isVenueMissing));
     }
 
-    /// <inheritdoc cref="Activity.EditAndReshape"/>
+    /// <inheritdoc cref="Activity.EditWithScheduleChange"/>
     public Decision<ActivityEvent> DecideWithEdit(
         long? basedOn,
         ActivityChange change,
@@ -77,20 +77,22 @@ internal sealed class Reshaping(Activity activity, Caller by, string reasonHash,
 
         var needsComingDay = activity.Phase == ActivityPhase.Open && shape.To != activity.CurrentShape;
         var schedule = ScheduleAfterChange(shape, change.Time is null ? change.Programme : null, needsComingDay);
-        if (!IsReshapedBy(change, shape, schedule.Value, seats))
+        if (!IsFormatOrScheduleChangedBy(change, shape, schedule.Value, seats))
         {
             var edited = activity.ChangeFactsSeatsAndRules(by, basedOn, change, context, now).Then(FollowAccess);
             var keepsReason = shape.Reason.Length == 0 && !change.RemovesReason;
-            return keepsReason ? edited : edited.Then(_ => activity.CorrectReshapeReason(reasonHash, now));
+            return keepsReason ? edited : edited.Then(_ => activity.CorrectScheduleChangeReason(reasonHash, now));
         }
 
         shape = shape with { Physical = change.Pools?.Physical, Digital = change.Pools?.Digital };
         var withoutSeats = change with { Pools = null };
         return DecideEvents(shape, schedule, activity.IsPlaceChangedBy(change), seats?.SharesUntil)
-            .Then(events => activity.With(events).ApplyRemainingEditAfterReshape(by, withoutSeats, context, now))
+            .Then(events => activity.With(events).ApplyRemainingEdit(by, withoutSeats, context, now))
             .Then(events => activity.With(events).ConfirmScheduleAfterRestore(Activity.HasTimeAndPlace(shape), now))
             .Then(events =>
-                change.RemovesReason ? activity.With(events).CorrectReshapeReason(reasonHash, now) : Decision.AlreadySo
+                change.RemovesReason
+                    ? activity.With(events).CorrectScheduleChangeReason(reasonHash, now)
+                    : Decision.AlreadySo
             )
             .Then(FollowAccess);
 
@@ -123,7 +125,14 @@ internal sealed class Reshaping(Activity activity, Caller by, string reasonHash,
 
         var halts = change.To is ActivityShape.Postponed or ActivityShape.Cancelled;
         var times = schedule.Value.Times;
-        var seats = new ReshapedSeatPlan(activity).Plan(change, FormatAfter(change), halts, times, newSharesUntil, now);
+        var seats = new SeatPlanAfterScheduleChange(activity).Plan(
+            change,
+            FormatAfter(change),
+            halts,
+            times,
+            newSharesUntil,
+            now
+        );
         if (!seats.Succeeded)
         {
             return seats.Refusal;
@@ -164,12 +173,18 @@ internal sealed class Reshaping(Activity activity, Caller by, string reasonHash,
         var isSameShape = keepsState && format == activity.Format && !isRescheduled && !hasOtherPlace;
         if (isSameShape && seats == activity.CurrentSeatPlan)
         {
-            return change.Reason.Length == 0 ? Decision.AlreadySo : activity.CorrectReshapeReason(reasonHash, now);
+            return change.Reason.Length == 0
+                ? Decision.AlreadySo
+                : activity.CorrectScheduleChangeReason(reasonHash, now);
         }
 
         reshaped = reshaped with { Told = isSameShape ? null : OrganisersOtherThanCaller(), By = by.Organisation };
         var moved = isRescheduled && activity.Schedule.IsWhollyMovedBy(change, now);
-        var seatEvents = new ReshapedRegistrations(activity, now).ListEvents(activity.With(reshaped), seats, moved);
+        var seatEvents = new RegistrationsAfterScheduleChange(activity, now).ListEvents(
+            activity.With(reshaped),
+            seats,
+            moved
+        );
         return seatEvents.Prepend(reshaped).ToImmutableArray();
     }
 
@@ -178,7 +193,12 @@ internal sealed class Reshaping(Activity activity, Caller by, string reasonHash,
 
     /// <summary>False if an ordinary edit can make the whole change.</summary>
     /// <param name="after">The facts with the new schedule; null if that is invalid.</param>
-    private bool IsReshapedBy(ActivityChange change, ScheduleChange shape, ActivityFacts? after, PlannedSeats? seats)
+    private bool IsFormatOrScheduleChangedBy(
+        ActivityChange change,
+        ScheduleChange shape,
+        ActivityFacts? after,
+        PlannedSeats? seats
+    )
     {
         var hasOtherDays =
             after is not null
@@ -248,7 +268,7 @@ internal sealed class Reshaping(Activity activity, Caller by, string reasonHash,
         return refusal is null ? facts : refusal;
     }
 
-    private Decision<ActivityEvent> ReshapeWithReason(ScheduleChange change, bool hasOtherPlace)
+    private Decision<ActivityEvent> ChangeWithReason(ScheduleChange change, bool hasOtherPlace)
     {
         if (activity.Phase < ActivityPhase.Held && string.IsNullOrWhiteSpace(change.Reason))
         {
@@ -276,5 +296,6 @@ internal sealed class Reshaping(Activity activity, Caller by, string reasonHash,
         && change is { Physical: null, Digital: null, Starts: null, Ends: null, Days.IsEmpty: true }
         && !string.IsNullOrWhiteSpace(change.Reason);
 
-    private Reshaping After(ImmutableArray<ActivityEvent> events) => new(activity.With(events), by, reasonHash, now);
+    private ScheduleChangeRules After(ImmutableArray<ActivityEvent> events) =>
+        new(activity.With(events), by, reasonHash, now);
 }

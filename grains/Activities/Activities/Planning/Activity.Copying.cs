@@ -13,16 +13,16 @@ internal sealed partial record Activity
     /// co-organisers and their seats, links and funding, and at another centre the place, the partners and the
     /// offering.
     /// </summary>
-    /// <param name="again">When and where.</param>
-    public (NewActivity? Plan, Refusal? Refusal) PlanCopy(Caller by, ActivityCopyRequest again)
+    /// <param name="request">When and where.</param>
+    public (NewActivity? Plan, Refusal? Refusal) PlanCopy(Caller by, ActivityCopyRequest request)
     {
         if (CheckIsOrganiser(by) is { } refusal)
         {
             return (null, refusal);
         }
 
-        var (starts, startRefusal) = Oslo.InstantOrRefusalOf(again.Starts);
-        var (ends, endRefusal) = again.Ends is { } givenTime ? Oslo.InstantOrRefusalOf(givenTime) : (null, null);
+        var (starts, startRefusal) = Oslo.InstantOrRefusalOf(request.Starts);
+        var (ends, endRefusal) = request.Ends is { } givenTime ? Oslo.InstantOrRefusalOf(givenTime) : (null, null);
         var timeRefusal = startRefusal ?? endRefusal;
         if (timeRefusal is not null)
         {
@@ -35,7 +35,7 @@ internal sealed partial record Activity
             return (null, ActivityRefusals.NoTime);
         }
 
-        var owner = again.Owner
+        var owner = request.Owner
             ?? (OwnerAndAcceptedCentres.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner);
         var profile = Facts!.Profile;
         profile = profile with { Url = null, SignUpUrl = null, IsSignUpFull = null, Funding = FundingStatus.NotNeeded };
