@@ -39,26 +39,26 @@ internal sealed record ExternalCalendar
         Decision.Of<ExternalCalendarEvent>(new CalendarFollowed()).Writing(storeAddress);
 
     public Decision<ExternalCalendarEvent> Unsubscribe(OrganisationId centre, DateTimeOffset now) =>
-        Stop().Writing(CalendarPolls.EraseAddress(centre, now));
+        StopFollowing().Writing(CalendarPolls.EraseAddress(centre, now));
 
-    public Decision<ExternalCalendarEvent> Stop() => IsFollowed ? new CalendarStopped() : Decision.AlreadySo;
+    public Decision<ExternalCalendarEvent> StopFollowing() => IsFollowed ? new CalendarStopped() : Decision.AlreadySo;
 
     /// <summary>Stores those of the links that are new or differ.</summary>
-    public Decision<ExternalCalendarEvent> Link(IEnumerable<CalendarLink> links)
+    public Decision<ExternalCalendarEvent> LinkItems(IEnumerable<CalendarLink> links)
     {
         var stored = Links.ToDictionary(it => it.Item);
         var changed = links.Where(it => !stored.TryGetValue(it.Item, out var earlier) || !earlier.IsSameAs(it));
         return changed.Select(ExternalCalendarEvent (it) => new CalendarItemLinked(it)).ToImmutableArray();
     }
 
-    public Decision<ExternalCalendarEvent> Release(IEnumerable<string> items) =>
+    public Decision<ExternalCalendarEvent> ReleaseItems(IEnumerable<string> items) =>
         items
             .Intersect(Links.Select(it => it.Item))
             .Select(ExternalCalendarEvent (it) => new CalendarItemReleased(it))
             .ToImmutableArray();
 
     /// <summary>Replaces the declined entries.</summary>
-    public Decision<ExternalCalendarEvent> Decline(IEnumerable<string> keys)
+    public Decision<ExternalCalendarEvent> ReplaceDeclinedEntries(IEnumerable<string> keys)
     {
         ImmutableArray<string> sorted = [.. keys.Distinct().Order(StringComparer.Ordinal)];
         return sorted.SequenceEqual(Declined) ? Decision.AlreadySo : new CalendarEntriesDeclined(sorted);

@@ -112,7 +112,7 @@ internal sealed class ExternalCalendarGrain(
 
         if (await CheckCentre(cancellation) is not null)
         {
-            await CommitStep(Editor, it => it.Stop());
+            await CommitStep(Editor, it => it.StopFollowing());
         }
 
         _contents = null;

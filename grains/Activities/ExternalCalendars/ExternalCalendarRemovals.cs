@@ -26,7 +26,7 @@ internal sealed class ExternalCalendarRemovals : IRemovals<ExternalCalendar, Ext
         OrganisationId centre = new(context.ResourceId);
         if (removal.ActionCode == Stopped)
         {
-            return state.Stop().Writing(CalendarPolls.EraseAddress(centre, context.Now));
+            return state.StopFollowing().Writing(CalendarPolls.EraseAddress(centre, context.Now));
         }
 
         // The new address is lost, so staff get a task to paste it again.

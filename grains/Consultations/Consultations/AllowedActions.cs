@@ -70,7 +70,7 @@ internal sealed class AllowedActions(Consultation jointText, Caller by, DateTime
 
             ResponseAction.ConfirmSending => Response.FinalFile is { Facts.IsUnsent: true }
                 && jointText.ConfirmFileWasSent(by, sentFile: null, now).Refusal is null,
-            ResponseAction.Reopen when Response.FixedFile is not null => HasEffect(Response.DiscardFile(by, now)),
+            ResponseAction.Reopen when Response.FixedFile is not null => HasEffect(Response.DiscardUnsentFile(by, now)),
             ResponseAction.Reopen => HasEffect(jointText.Reopen(by, AnyReason, AnyReason, now)),
             ResponseAction.Abandon => HasEffect(Response.Abandon(by, AnyReason, AnyReason)),
             ResponseAction.ChangeSubmission => Response.CheckCanChangeSubmission(by) is null,

@@ -94,7 +94,7 @@ internal sealed partial record Consultation
         return opening
             .Then(events =>
                 response.Change is { } change
-                    ? With(events).Change(by, basedOn: null, change, now, stepContext)
+                    ? With(events).Edit(by, basedOn: null, change, now, stepContext)
                     : Decision.AlreadySo
             )
             .Then(events => Response.Begin(by, With(events), response, context, sections, now))
@@ -184,7 +184,7 @@ internal sealed partial record Consultation
     /// <param name="newSubmission">
     /// The submission with the rendered file; null if a refusal prevented the rendering.
     /// </param>
-    public Decision<ConsultationEvent> Submit(
+    public Decision<ConsultationEvent> SubmitResponse(
         Caller by,
         NewSubmission submission,
         Consultation madeOf,

@@ -168,7 +168,7 @@ internal sealed partial class NewsImportGrain(
     {
         var outcome = await GrainFactory
             .Update(update)
-            .Import(
+            .ImportPost(
                 CommandWithNewId($"import:{update}", SystemEditor),
                 new ImportedNews(
                     Centre,

@@ -36,19 +36,19 @@ internal sealed class PostMatcher(KnownItems knownItems, PostCopies copies, Lost
     public async Task<PostMatch> FindMatchingUpdate(
         OrganisationId owner,
         OriginalPost post,
-        PostWriter by,
+        PostWriter writer,
         CancellationToken cancellation
     )
     {
         var ownCopies = await CopiesByDerivedId(owner, post.Update, cancellation);
-        var match = await MatchByAddress(owner, post, by, ownCopies, cancellation);
+        var match = await MatchByAddress(owner, post, writer, ownCopies, cancellation);
         if (ownCopies.Count > 0 || match.MatchedCopy is { IsRemovedByStaff: true })
         {
             return match;
         }
 
         if (
-            by == PostWriter.Mirror
+            writer == PostWriter.Mirror
             && await WasRemovalLostInRestore(post, UpdateRemovals.WithdrawalAndDeletionSteps, cancellation)
         )
         {
@@ -79,7 +79,7 @@ internal sealed class PostMatcher(KnownItems knownItems, PostCopies copies, Lost
     public async Task<bool> IsSamePostWithNewId(
         PostCopy holder,
         OriginalPost post,
-        PostWriter by,
+        PostWriter writer,
         CancellationToken cancellation
     )
     {
@@ -95,7 +95,7 @@ internal sealed class PostMatcher(KnownItems knownItems, PostCopies copies, Lost
 
         // A post that is still there must not be overwritten by its namesake.
         var isReplaced = !holder.IsDraftInvitingOrPublished && post.Published is not null;
-        var isWrittenByOthers = holder.History.IsEditedByStaff || holder.TextWrittenBy != by;
+        var isWrittenByOthers = holder.History.IsEditedByStaff || holder.TextWrittenBy != writer;
         var versions = await knownItems.AllTextsEverOf(holder.Id, cancellation);
         return (isReplaced || isWrittenByOthers) && versions.Any(it => it.HasTitle(post.Title));
     }
@@ -129,7 +129,7 @@ internal sealed class PostMatcher(KnownItems knownItems, PostCopies copies, Lost
     private async Task<PostMatch> MatchByAddress(
         OrganisationId owner,
         OriginalPost post,
-        PostWriter by,
+        PostWriter writer,
         List<PostCopy> ownCopies,
         CancellationToken cancellation
     )
@@ -142,7 +142,7 @@ internal sealed class PostMatcher(KnownItems knownItems, PostCopies copies, Lost
 
         var address = StoredKeyPrefixes.Address + digest;
         var page = StoredKeyPrefixes.Page + digest;
-        var ownKey = (by == PostWriter.Mirror ? StoredKeyPrefixes.Mirror : StoredKeyPrefixes.Export) + digest;
+        var ownKey = (writer == PostWriter.Mirror ? StoredKeyPrefixes.Mirror : StoredKeyPrefixes.Export) + digest;
         var holders = await knownItems.UpdateIdsByKey(
             owner,
             [address, page, StoredKeyPrefixes.Mirror + digest, StoredKeyPrefixes.Export + digest],
@@ -168,7 +168,8 @@ internal sealed class PostMatcher(KnownItems knownItems, PostCopies copies, Lost
 
         var holder = standing.MaxBy(it => (it.IsPubliclyListed, it.IsEditedByStaff, it.TextWrittenBy));
         var hasOtherId = holder is not null && others.Exists(IsOfThisWriter);
-        var hasMoved = hasOtherId && ownCopies.Count == 0 && await IsSamePostWithNewId(holder!, post, by, cancellation);
+        var hasMoved =
+            hasOtherId && ownCopies.Count == 0 && await IsSamePostWithNewId(holder!, post, writer, cancellation);
         if ((hasOtherId && !hasMoved) || standing.Exists(it => it.IsDifferentPostFrom(post)))
         {
             return alone with { NewKeys = [page] };
@@ -176,7 +177,8 @@ internal sealed class PostMatcher(KnownItems knownItems, PostCopies copies, Lost
 
         return new(alone.MatchedCopy ?? holder, [.. ownCopies, .. others], keys);
 
-        bool IsOfThisWriter(PostCopy copy) => copy.TextWrittenBy == by || holders.GetValueOrDefault(ownKey) == copy.Id;
+        bool IsOfThisWriter(PostCopy copy) =>
+            copy.TextWrittenBy == writer || holders.GetValueOrDefault(ownKey) == copy.Id;
     }
 
     /// <summary>

@@ -16,8 +16,8 @@ internal sealed partial class UpdateGrain(
     UpdateHistory history,
     UpdateLookup lookup,
     UpdateFeeds feeds,
-    ActiveUpdate active,
-    LostItems lost,
+    ActiveUpdate activationLimit,
+    LostItems lostInRestore,
     OriginalWatcher originals,
     UpdateErasurePlanner erasures,
     SimilarUpdates similar,
@@ -101,7 +101,7 @@ internal sealed partial class UpdateGrain(
     /// </summary>
     private async Task<UpdateViewer> LoadViewer(Caller by, CancellationToken cancellation)
     {
-        active.MarkUsedAndEvictOldest();
+        activationLimit.MarkUsedAndEvictOldest();
         while (true)
         {
             var update = Committed;

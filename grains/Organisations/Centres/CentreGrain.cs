@@ -117,7 +117,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
             return refusal;
         }
 
-        var profile = await WithoutComputedHours(sentProfile, cancellation);
+        var profile = await RemoveComputedHours(sentProfile, cancellation);
         var alt = await AltTextChange.Prepare(GrainFactory, command.By, profile.Picture, pictureAlt, cancellation);
         context = context with { NewPictureAlt = alt.IsEmpty ? null : pictureAlt };
 
@@ -159,7 +159,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
     /// Clients send back what they read, including the computed summary of the opening hours. Stored as text, it would
     /// go stale.
     /// </summary>
-    private async Task<CentreProfile> WithoutComputedHours(CentreProfile profile, CancellationToken cancellation)
+    private async Task<CentreProfile> RemoveComputedHours(CentreProfile profile, CancellationToken cancellation)
     {
         if (profile.Contact?.OpeningHours is not { } text)
         {

@@ -15,7 +15,7 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
         ContentHashes hashes
     ) =>
         new($"draft inviting {string.Join(',', invite)}", by, (it, now) =>
-            it.Draft(by, new(owner, content, invite), hashes, nothingMissing, now)
+            it.CreateDraft(by, new(owner, content, invite), hashes, nothingMissing, now)
         );
 
     public static Op Revise(Caller by, ContentHashes hashes, ImmutableArray<OrganisationId>? invite) =>
@@ -53,10 +53,10 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
         );
 
     public static Op TakeBack(Caller by, OrganisationId centre) =>
-        new($"take back from {centre}", by, (it, now) => it.TakeBack(by, centre, now));
+        new($"take back from {centre}", by, (it, now) => it.RevokeInvitation(by, centre, now));
 
     public static Op AskAgain(Caller by, OrganisationId centre) =>
-        new($"ask {centre} again", by, (it, _) => it.Reinvite(by, centre, closed: []));
+        new($"ask {centre} again", by, (it, _) => it.ReinviteCoPublisher(by, centre, closed: []));
 
     public static Op Remove(Caller by, OrganisationId centre) =>
         new($"remove {centre}", by, (it, now) => it.RemoveCoPublisher(by, centre, now));
@@ -67,7 +67,7 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
 
     public static Op Answer(Caller by, OrganisationId centre, ConsentAnswer answer) =>
         new($"{answer} for {centre}", by, (it, now) =>
-            it.Answer(
+            it.AnswerInvitation(
                 by,
                 new(centre, answer),
                 new(ReadWritingNumber: null, Comment: null, AnsweringCentreIfClosedDown: []),

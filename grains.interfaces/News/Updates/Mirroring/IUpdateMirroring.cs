@@ -13,7 +13,7 @@ public interface IUpdateMirroring : IGrainWithStringKey
     /// </summary>
     /// <param name="news">The feed's reader has cleaned its links, and the import knows it by its hash.</param>
     [Alias("import")]
-    Task<Outcome<UpdateView>> Import(Command command, [Verbatim] ImportedNews news, CancellationToken cancellation);
+    Task<Outcome<UpdateView>> ImportPost(Command command, [Verbatim] ImportedNews news, CancellationToken cancellation);
 
     /// <summary>
     /// True if an import may add a picture. False once staff have edited or withdrawn the update, or erased anything.

@@ -21,18 +21,18 @@ internal sealed class LinkedProgramme(
     public async Task<CalendarReview> FollowCalendar(CalendarContents contents, CentreProgramme programme)
     {
         CalendarFollower follower = new(_sender, contents);
-        await record(by, it => it.Link(Continuations.Find(it, contents)));
+        await record(by, it => it.LinkItems(Continuations.Find(it, contents)));
         foreach (var date in new UnfollowedEntries(calendar(), contents, programme.Items).AddedDates())
         {
             if (await follower.Add(date) is { } link)
             {
-                await record(by, it => it.Link([link]));
+                await record(by, it => it.LinkItems([link]));
             }
         }
 
         var followed = await follower.FollowAll(calendar().Links);
-        await record(by, it => it.Link(followed.Select(one => one.Link).OfType<CalendarLink>()));
-        await record(by, it => it.Release(followed.Where(one => one.Link is null).Select(one => one.Item)));
+        await record(by, it => it.LinkItems(followed.Select(one => one.Link).OfType<CalendarLink>()));
+        await record(by, it => it.ReleaseItems(followed.Where(one => one.Link is null).Select(one => one.Item)));
         var offers = await follower.CompareAll(new UnfollowedEntries(calendar(), contents, programme.Items).Offers());
         return CalendarReview.Of(followed.Select(it => it.Proposal).Concat(offers), programme.Places);
     }
@@ -49,7 +49,7 @@ internal sealed class LinkedProgramme(
                 var link = await answerer.Answer(proposal, reading);
                 if (link.Succeeded)
                 {
-                    await record(by, it => it.Link([link.Value]));
+                    await record(by, it => it.LinkItems([link.Value]));
                 }
                 else
                 {
@@ -58,7 +58,7 @@ internal sealed class LinkedProgramme(
             }
         }
 
-        await record(by, it => it.Decline(answerer.DeclinedKeys(review.Proposals)));
+        await record(by, it => it.ReplaceDeclinedEntries(answerer.DeclinedKeys(review.Proposals)));
         return [.. refused.Distinct()];
     }
 
@@ -79,6 +79,6 @@ internal sealed class LinkedProgramme(
             await _sender.SetUnconfirmed(link, isUnconfirmed: false);
         }
 
-        await record(by, it => it.Release(it.Links.Select(link => link.Item)));
+        await record(by, it => it.ReleaseItems(it.Links.Select(link => link.Item)));
     }
 }

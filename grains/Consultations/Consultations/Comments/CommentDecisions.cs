@@ -12,7 +12,11 @@ internal sealed class CommentDecisions(Consultation jointText, Caller by, DateTi
     private int NextNumber => Response.CommentCount + 1;
 
     /// <param name="text">The request's normalised text.</param>
-    public Decision<ConsultationEvent> Add(NewComment request, StoredText text, CommentAudience audience) =>
+    public Decision<ConsultationEvent> AddCommentForAudience(
+        NewComment request,
+        StoredText text,
+        CommentAudience audience
+    ) =>
         audience switch
         {
             CommentAudience.OneThread thread => AddComment(request, text, thread.Found),

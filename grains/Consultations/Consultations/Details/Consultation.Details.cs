@@ -11,7 +11,7 @@ internal sealed partial record Consultation
 {
     private ConsultationDetails Details => new(Profile, Deadline, Rule);
 
-    public Decision<ConsultationEvent> Register(
+    public Decision<ConsultationEvent> Create(
         Caller by,
         NewConsultation request,
         ConsultationContext context,
@@ -57,7 +57,7 @@ internal sealed partial record Consultation
     }
 
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>
-    public Decision<ConsultationEvent> Change(
+    public Decision<ConsultationEvent> Edit(
         Caller by,
         long? basedOn,
         ConsultationChange change,

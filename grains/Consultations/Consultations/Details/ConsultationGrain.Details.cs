@@ -20,7 +20,7 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         };
         return await Execute(
             command,
-            it => it.Register(command.By, consultation, context, Clock.Now()),
+            it => it.Create(command.By, consultation, context, Clock.Now()),
             BuildView,
             cancellation
         );
@@ -40,7 +40,7 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         };
         return await Execute(
             command,
-            it => it.Change(command.By, basedOn, change, Clock.Now(), context),
+            it => it.Edit(command.By, basedOn, change, Clock.Now(), context),
             BuildView,
             cancellation,
             CommandOptions.WaitsForOutbox,
@@ -86,18 +86,24 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         CancellationToken cancellation
     )
     {
-        var context = await GatherContext(response, command.By, cancellation);
-        var (sections, invalidSection) = await PrepareFirstSections(response, command.By, cancellation);
-        var (_, message, invalidMessage) = ResponseTexts.NormaliseTextForStorage(response.Message);
+        var context = await LoadContextForNewResponse(response, command.By, cancellation);
+        var prepared = await PrepareFirstSections(response, command.By, cancellation);
+        var message = ResponseTexts.NormaliseTextForStorage(response.Message);
         var (consultation, _) = await Read(cancellation);
+        if (!prepared.Succeeded)
+        {
+            return prepared.Refusal;
+        }
+
         var accessRefusal = consultation.CheckCanPrepareResponse(command.By, context.IsNationalCoordinator);
-        if ((invalidSection ?? accessRefusal ?? invalidMessage) is { } refusal)
+        if ((accessRefusal ?? message?.Refusal) is { } refusal)
         {
             return refusal;
         }
 
+        var sections = prepared.Value;
         var scanned = await Task.WhenAll(sections.Select(it => findings.ScanForSaving(Id, it.Section, it.Text.Body)));
-        FirstDraft draft = new([.. scanned], [.. sections.Select(it => it.Text)], message.FirstOrDefault());
+        FirstDraft draft = new([.. scanned], [.. sections.Select(it => it.Text)], message?.Value);
         return await Execute(
             command,
             it => it.BeginResponseWithDraft(command.By, response, context, draft, Clock.Now()),
@@ -112,17 +118,21 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         CancellationToken cancellation
     )
     {
-        var (_, stored, invalid) = ResponseTexts.NormaliseTextForStorage(reason);
-        return invalid
-            ?? await Execute(
-                command,
-                it => it.AbandonResponse(command.By, reason, stored[0]),
-                BuildResponseView,
-                cancellation
-            );
+        var storedReason = ResponseTexts.NormaliseTextForStorage(reason);
+        if (!storedReason.Succeeded)
+        {
+            return storedReason.Refusal;
+        }
+
+        return await Execute(
+            command,
+            it => it.AbandonResponse(command.By, reason, storedReason.Value),
+            BuildResponseView,
+            cancellation
+        );
     }
 
-    private async Task<ConsultationContext> GatherContext(
+    private async Task<ConsultationContext> LoadContextForNewResponse(
         NewResponse response,
         Caller by,
         CancellationToken cancellation
@@ -140,25 +150,25 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
     }
 
     /// <summary>The sections with their texts, or the refusal of the first invalid one.</summary>
-    private async Task<(List<(Section Section, StoredText Text)> Sections, Refusal? Refusal)> PrepareFirstSections(
+    private async Task<Outcome<List<PreparedSection>>> PrepareFirstSections(
         NewResponse response,
         Caller by,
         CancellationToken cancellation
     )
     {
-        List<(Section, StoredText)> sections = [];
+        List<PreparedSection> sections = [];
         foreach (var (index, request) in response.Sections.Index())
         {
-            var (section, text, refusal) = await PrepareSection(index + 1, request, by, cancellation);
-            if (refusal is not null)
+            var section = await PrepareSection(index + 1, request, by, cancellation);
+            if (!section.Succeeded)
             {
-                return ([], refusal);
+                return section.Refusal;
             }
 
-            sections.Add((section!, text!));
+            sections.Add(section.Value);
         }
 
-        return (sections, null);
+        return sections;
     }
 
     /// <summary>True for a new network in which the caller cannot publish.</summary>

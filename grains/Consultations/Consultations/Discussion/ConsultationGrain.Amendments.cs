@@ -13,16 +13,16 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
     )
     {
         var (consultation, _) = await Read(cancellation);
-        var (explanation, _, invalid) = ResponseTexts.NormaliseTextForStorage(amendment.Explanation);
+        var explanation = ResponseTexts.NormaliseTextForStorage(amendment.Explanation);
         var refusal = consultation.CheckCanReadSection(command.By, section)
             ?? await discussion.CheckAppliesToItsVersion(Id, section, amendment, cancellation)
-            ?? invalid;
+            ?? explanation?.Refusal;
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var part = EditPart.Of(section, amendment, explanation);
+        var part = EditPart.Of(section, amendment, explanation?.Value?.Body);
         return await Execute(
             command,
             it => AmendmentsFor(it, command).Propose(part),
@@ -38,17 +38,19 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
     )
     {
         var (consultation, _) = await Read(cancellation);
-        var (explanation, _, invalid) = ResponseTexts.NormaliseTextForStorage(edit.Explanation);
+        var explanation = ResponseTexts.NormaliseTextForStorage(edit.Explanation);
         var refusal = consultation.CheckCanReadSection(command.By, edit.Section)
             ?? AmendmentDecisions.CheckLengths(edit)
-            ?? invalid;
+            ?? explanation?.Refusal;
         var split = refusal ?? await discussion.SplitIntoAmendments(Id, edit, cancellation);
         if (!split.Succeeded)
         {
             return split;
         }
 
-        var parts = split.Value.Select(it => EditPart.Of(edit.Section, it, explanation)).ToImmutableArray();
+        var parts = split
+            .Value.Select(it => EditPart.Of(edit.Section, it, explanation?.Value?.Body))
+            .ToImmutableArray();
         return await RetryIfWrittenMeanwhile(async () =>
         {
             var earlier = await discussion.ListAmendments(Id, state: null, after: 0, int.MaxValue, cancellation);
@@ -67,16 +69,16 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         CancellationToken cancellation
     )
     {
-        var (_, storedTexts, invalid) = ResponseTexts.NormaliseTextForStorage(explanation.Text);
-        if (invalid is not null)
+        var text = ResponseTexts.NormaliseTextForStorage(explanation.Text);
+        if (!text.Succeeded)
         {
-            return invalid;
+            return text.Refusal;
         }
 
         var amendment = await discussion.FindAmendment(Id, explanation.Amendment, cancellation);
         return await Execute(
             command,
-            it => AmendmentsFor(it, command).Explain(amendment, explanation, storedTexts[0]),
+            it => AmendmentsFor(it, command).Explain(amendment, explanation, text.Value),
             (it, _, _) => BuildAmendmentView(it.State, explanation.Amendment, cancellation),
             cancellation
         );
@@ -135,16 +137,16 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
         CancellationToken cancellation
     )
     {
-        var (_, storedTexts, invalid) = ResponseTexts.NormaliseTextForStorage(reason);
-        if (invalid is not null)
+        var storedReason = ResponseTexts.NormaliseTextForStorage(reason);
+        if (!storedReason.Succeeded)
         {
-            return invalid;
+            return storedReason.Refusal;
         }
 
         var authors = await discussion.AuthorsOfAmendment(Id, id, cancellation);
         return await Execute(
             command,
-            it => AmendmentsFor(it, command).Reject(id, reason, storedTexts[0], authors),
+            it => AmendmentsFor(it, command).Reject(id, reason, storedReason.Value, authors),
             (it, _, _) => BuildAmendmentView(it.State, id, cancellation),
             cancellation
         );

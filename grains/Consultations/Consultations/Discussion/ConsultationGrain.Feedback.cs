@@ -7,13 +7,7 @@ internal sealed partial class ConsultationGrain : IConsultationFeedback
         Command command,
         ReplyDate replyDate,
         CancellationToken cancellation
-    ) =>
-        Execute(
-            command,
-            it => FeedbackFor(it, command).ChangeReplyDate(replyDate.Day),
-            BuildResponseView,
-            cancellation
-        );
+    ) => Execute(command, it => FeedbackFor(it, command).SetReplyDate(replyDate.Day), BuildResponseView, cancellation);
 
     public Task<Outcome<ResponseView>> ReplyNothingToAdd(
         Command command,
@@ -33,16 +27,16 @@ internal sealed partial class ConsultationGrain : IConsultationFeedback
         CancellationToken cancellation
     )
     {
-        var (_, storedTexts, invalid) = ResponseTexts.NormaliseTextForStorage(comment.Text);
-        if (invalid is not null)
+        var text = ResponseTexts.NormaliseTextForStorage(comment.Text);
+        if (!text.Succeeded)
         {
-            return invalid;
+            return text.Refusal;
         }
 
         var audience = await ThreadsOf(Committed).FindAudience(command.By, comment, cancellation);
         return await Execute(
             command,
-            it => CommentsFor(it, command).Add(comment, storedTexts[0], audience),
+            it => CommentsFor(it, command).AddCommentForAudience(comment, text.Value, audience),
             (it, _, _) => ThreadsOf(it.State).ReadComment(it.State.Response.CommentCount, cancellation),
             cancellation
         );

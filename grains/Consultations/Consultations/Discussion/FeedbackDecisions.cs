@@ -36,10 +36,10 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
             return new FeedbackDecisions(jointText.With(events), by, now).SetFirstReplyDate(day);
         }
 
-        return day is not null && Response.AcceptsVerdicts ? ChangeReplyDate(day) : Decision.AlreadySo;
+        return day is not null && Response.AcceptsVerdicts ? SetReplyDate(day) : Decision.AlreadySo;
     }
 
-    public Decision<ConsultationEvent> ChangeReplyDate(DateOnly? day)
+    public Decision<ConsultationEvent> SetReplyDate(DateOnly? day)
     {
         if (CheckCanSetReplyDate() is { } refusal)
         {

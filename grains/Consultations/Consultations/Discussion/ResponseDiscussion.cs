@@ -122,27 +122,33 @@ internal sealed class ResponseDiscussion(
             return unchanged with { Collision = CollisionOf(merged) };
         }
 
-        var (section, storedText, refusal) = ResponseTexts.PrepareSection(
+        var prepared = ResponseTexts.PrepareSection(
             latest.Number,
             new(latest.Title, request.Text ?? merged!.Text, null)
         );
-        var isReworded = request.Text is not null && storedText?.Body != merged?.Text;
-        if (storedText?.Body == current)
+        var wording = prepared.Value?.Text.Body;
+        var isReworded = request.Text is not null && wording != merged?.Text;
+        if (wording == current)
         {
             var acceptsNothing = isReworded || merged?.Conflict is not null;
             return unchanged with { Refusal = acceptsNothing ? ConsultationRefusals.WordingUnchanged : null };
         }
 
-        if (section is { Bytes: <= JointResponse.MaxBytes })
+        if (!prepared.Succeeded)
         {
-            section = section with { Shifts = ParagraphShift.Between(current, storedText!.Body) };
+            return unchanged with { Refusal = prepared.Refusal, IsReworded = isReworded };
+        }
+
+        var (section, text) = prepared.Value;
+        if (section.Bytes <= JointResponse.MaxBytes)
+        {
+            section = section with { Shifts = ParagraphShift.Between(current, text.Body) };
         }
 
         return unchanged with
         {
             MergedSection = section,
-            MergedText = storedText,
-            Refusal = refusal,
+            MergedText = text,
             IsReworded = isReworded,
         };
     }

@@ -13,7 +13,7 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
     ) =>
         Execute(
             command,
-            it => it.Response.ConfirmFinding(WorkContextFor(it, command), finding),
+            it => it.Response.ApproveFindingForPublication(WorkContextFor(it, command), finding),
             (current, by, _) => FindingViewsOf(current.State, by).Get(finding, cancellation),
             cancellation
         );
@@ -66,14 +66,9 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
         var (consultation, _) = await Read(cancellation);
         var coordinates = await IsNationalCoordinator(by, cancellation);
         var asSaved = (SectionText)CommandTexts.Map(text, TypedLinks.RemoveReaders)!;
-        var (section, storedText, invalid) = ResponseTexts.PrepareSection(number, asSaved);
-        var refusal = consultation.CheckCanPreviewSection(by, coordinates) ?? invalid;
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        return await FindingViewsOf(consultation, by).PreviewSection(section!, storedText!.Body);
+        var prepared = ResponseTexts.PrepareSection(number, asSaved);
+        return consultation.CheckCanPreviewSection(by, coordinates)
+            ?? await prepared.Then(it => FindingViewsOf(consultation, by).PreviewSection(it.Section, it.Text.Body));
     }
 
     public async Task<Outcome<ImmutableArray<FindingView>>> PreviewPersonalDataInStatement(
@@ -84,16 +79,9 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
     )
     {
         var (consultation, _) = await Read(cancellation);
-        var (words, _, invalid) = ResponseTexts.NormaliseTextForStorage(TypedLinks.RemoveReaders(statement));
-        var refusal = consultation.CheckCanReadResponse(by)
-            ?? JointResponse.CheckCanPreviewStatement(by, party)
-            ?? invalid;
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        return await FindingViewsOf(consultation, by).PreviewStatement(party, words!);
+        var text = ResponseTexts.NormaliseTextForStorage(TypedLinks.RemoveReaders(statement));
+        var refusal = consultation.CheckCanReadResponse(by) ?? JointResponse.CheckCanPreviewStatement(by, party);
+        return refusal ?? await text.Then(it => FindingViewsOf(consultation, by).PreviewStatement(party, it.Body));
     }
 
     public async Task<ImmutableArray<SearchablePart>> ListSearchableParts(Caller by, CancellationToken cancellation)

@@ -11,14 +11,20 @@ internal sealed partial class ConsultationGrain : IConsultationSections
         CancellationToken cancellation
     )
     {
-        var (section, storedText, invalid) = await PrepareSection(number, text, command.By, cancellation);
+        var prepared = await PrepareSection(number, text, command.By, cancellation);
         var (consultation, _) = await Read(cancellation);
-        if ((invalid ?? consultation.CheckCanReadResponse(command.By)) is { } refusal)
+        if (!prepared.Succeeded)
+        {
+            return prepared.Refusal;
+        }
+
+        if (consultation.CheckCanReadResponse(command.By) is { } refusal)
         {
             return refusal;
         }
 
-        var scanned = await findings.ScanForSaving(Id, section!, storedText!.Body);
+        var (section, storedText) = prepared.Value;
+        var scanned = await findings.ScanForSaving(Id, section, storedText.Body);
         SectionEdit requested = new(basedOn, text, scanned, storedText);
         var edit = await SectionsOf(Committed).AddHistory(requested, cancellation);
         var outcome = await Execute(
@@ -127,7 +133,7 @@ internal sealed partial class ConsultationGrain : IConsultationSections
     private SectionReader SectionsOf(Consultation state) => new(readModel, texts, Id, state.Response);
 
     /// <summary>Creates a section from the given text, or from a quoted part of minutes, and the text to store.</summary>
-    private async Task<(Section? Section, StoredText? Text, Refusal? Refusal)> PrepareSection(
+    private async Task<Outcome<PreparedSection>> PrepareSection(
         int number,
         SectionText text,
         Caller by,
@@ -142,8 +148,6 @@ internal sealed partial class ConsultationGrain : IConsultationSections
         var quoted = await GrainFactory
             .Minutes(source.Activity)
             .GetPartForQuoting(by, source.Part, source.Version, cancellation);
-        return quoted.Succeeded
-            ? ResponseTexts.PrepareSection(number, text, quoted.Value)
-            : (null, null, quoted.Refusal);
+        return quoted.Succeeded ? ResponseTexts.PrepareSection(number, text, quoted.Value) : quoted.Refusal;
     }
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using NetworkBackend.Formats.Prose;
 using NetworkBackend.Minutes;
@@ -11,7 +12,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     private readonly TextCache _texts = new(store);
 
     /// <summary>Creates a section from the given or quoted text, and the text to store.</summary>
-    public static (Section? Section, StoredText? Text, Refusal? Refusal) PrepareSection(
+    public static Outcome<PreparedSection> PrepareSection(
         int number,
         SectionText writtenText,
         QuotedPart? source = null
@@ -20,54 +21,56 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
         var words = writtenText.Text ?? source?.Text;
         if (words is null)
         {
-            return (null, null, ConsultationRefusals.NoText);
+            return ConsultationRefusals.NoText;
         }
 
-        var (text, refusal) = NormalisedText.Normalise(words);
-        if (text is null)
+        var text = Normalise(words);
+        if (!text.Succeeded)
         {
-            return (null, null, refusal);
+            return text.Refusal;
         }
 
-        var (title, refusedTitle) = NormalisedText.Normalise(writtenText.Title);
-        if (title is null)
+        var title = Normalise(writtenText.Title);
+        if (!title.Succeeded)
         {
-            return (null, null, refusedTitle);
+            return title.Refusal;
         }
 
-        var storedText = ConsultationSearch.WithTerms(StoredTextFactory.ToSalted(text.Text));
-        var bytes = Encoding.UTF8.GetByteCount(text.Text);
-        var line = title.Text.Trim();
-        return (
-            new(number, line, writtenText.Contributors ?? [], 0, HashOf(line, text.Text), storedText.Hash, bytes)
-            {
-                Source = source?.Source,
-                AllowsFootnotes = true,
-            },
-            storedText,
-            null
-        );
+        var storedText = ConsultationSearch.WithTerms(StoredTextFactory.ToSalted(text.Value));
+        var bytes = Encoding.UTF8.GetByteCount(text.Value);
+        var line = title.Value.Trim();
+        Section section = new(
+            number,
+            line,
+            writtenText.Contributors ?? [],
+            0,
+            HashOf(line, text.Value),
+            storedText.Hash,
+            bytes
+        )
+        {
+            Source = source?.Source,
+            AllowsFootnotes = true,
+        };
+        return new PreparedSection(section, storedText);
     }
 
     /// <summary>The hash that a signature covers: SHA-256 of the title, two line feeds and the text.</summary>
     private static string HashOf(string title, string text) => Digest.Of($"{title}\n\n{text}");
 
-    /// <summary>Normalises another text, such as a comment, and returns the text to store; nothing for null.</summary>
-    public static (string? Text, ImmutableArray<StoredText> Stored, Refusal? Refusal) NormaliseTextForStorage(
-        string? written
-    )
-    {
-        var (text, refusal) = written is null ? (null, null) : NormalisedText.Normalise(written);
-        return (text?.Text, text is null ? [] : [StoredTextFactory.ToSalted(text.Text)], refusal);
-    }
+    /// <summary>Normalises another text, such as a comment, and returns the text to store; null for null.</summary>
+    [return: NotNullIfNotNull(nameof(written))]
+    public static Outcome<StoredText>? NormaliseTextForStorage(string? written) =>
+        written is null ? null : Normalise(written).Select(StoredTextFactory.ToSalted);
 
     /// <summary>The same for a text that is compared with the recorded one by its hash.</summary>
-    public static (string? Text, ImmutableArray<StoredText> Stored, Refusal? Refusal) PrepareComparableText(
-        string? written
-    )
+    private static Outcome<StoredText> NormaliseComparableText(string written) =>
+        Normalise(written).Select(StoredTextFactory.FromBody);
+
+    private static Outcome<string> Normalise(string written)
     {
-        var (text, storedTexts, refusal) = NormaliseTextForStorage(written);
-        return (text, [.. storedTexts.Select(it => StoredTextFactory.FromBody(it.Body))], refusal);
+        var (text, refusal) = NormalisedText.Normalise(written);
+        return text is null ? refusal! : text.Text;
     }
 
     /// <summary>Replaces the texts by their hashes, and returns the texts to store.</summary>
@@ -102,24 +105,27 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
         Refusal? Refusal
     ) PrepareOutcomePoints(ImmutableArray<OutcomePoint> points)
     {
-        var words = points
-            .Select(it => (it.Outcome, Asked: PrepareComparableText(it.Asked), Note: PrepareComparableText(it.Note)))
-            .ToArray();
-        var refusal = points.Any(it => string.IsNullOrWhiteSpace(it.Asked))
-            ? ConsultationRefusals.NothingAsked
-            : words.Select(it => it.Asked.Refusal ?? it.Note.Refusal).FirstOrDefault(it => it is not null);
-        if (refusal is not null)
+        if (points.Any(it => string.IsNullOrWhiteSpace(it.Asked)))
         {
-            return ([], [], refusal);
+            return ([], [], ConsultationRefusals.NothingAsked);
         }
 
-        var hashed = words.Select(point => new StoredOutcomePoint(
-            point.Asked.Stored[0].Hash,
-            point.Outcome,
-            point.Note.Stored.FirstOrDefault()?.Hash
-        ));
-        var storedTexts = words.SelectMany(it => it.Asked.Stored.AddRange(it.Note.Stored));
-        return ([.. hashed], [.. storedTexts.Select(ConsultationSearch.WithTerms)], null);
+        List<StoredOutcomePoint> hashed = [];
+        List<StoredText?> texts = [];
+        foreach (var point in points)
+        {
+            var asked = NormaliseComparableText(point.Asked);
+            var note = point.Note is null ? null : NormaliseComparableText(point.Note);
+            if (!asked.Succeeded || note is { Succeeded: false })
+            {
+                return ([], [], asked.Refusal ?? note?.Refusal);
+            }
+
+            hashed.Add(new(asked.Value.Hash, point.Outcome, note?.Value?.Hash));
+            texts.AddRange(asked.Value, note?.Value);
+        }
+
+        return ([.. hashed], [.. texts.OfType<StoredText>().Select(ConsultationSearch.WithTerms)], null);
     }
 
     /// <inheritdoc cref="TextCache.AddToCache"/>

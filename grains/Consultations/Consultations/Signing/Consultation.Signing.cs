@@ -42,20 +42,21 @@ internal sealed partial record Consultation
             .Storing(statement?.NewText);
 
     /// <summary>A fixed file is only discarded. That leaves the verdicts open, and needs no reason.</summary>
-    /// <param name="storedReason">Null if <paramref name="invalidReason"/> refuses its characters.</param>
+    /// <param name="storedReason">The normalised reason, or the refusal of its characters.</param>
     public Decision<ConsultationEvent> ReturnToDrafting(
         ResponseWorkContext work,
         string reason,
-        StoredText? storedReason,
-        Refusal? invalidReason
+        Outcome<StoredText> storedReason
     )
     {
         if (Response.FixedFile is not null)
         {
-            return Response.DiscardFile(work.By, work.Now);
+            return Response.DiscardUnsentFile(work.By, work.Now);
         }
 
-        return invalidReason ?? Reopen(work.By, reason, storedReason!.Hash, work.Now).Storing(storedReason);
+        return storedReason.Succeeded
+            ? Reopen(work.By, reason, storedReason.Value.Hash, work.Now).Storing(storedReason.Value)
+            : storedReason.Refusal;
     }
 
     public Refusal? CheckVerdictRequest(Caller by, GivenVerdict request, DateTimeOffset now) =>

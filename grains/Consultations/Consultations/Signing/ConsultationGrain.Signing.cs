@@ -11,15 +11,15 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
         CancellationToken cancellation
     )
     {
-        var (_, message, invalid) = ResponseTexts.NormaliseTextForStorage(request.Message);
-        if (invalid is not null)
+        var message = ResponseTexts.NormaliseTextForStorage(request.Message);
+        if (message?.Refusal is { } invalid)
         {
             return invalid;
         }
 
         var outcome = await Execute(
             command,
-            it => it.RequestSignatures(WorkContextFor(it, command), request, message.FirstOrDefault()),
+            it => it.RequestSignatures(WorkContextFor(it, command), request, message?.Value),
             cancellation
         );
 
@@ -36,14 +36,17 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
         CancellationToken cancellation
     )
     {
-        var (_, stored, invalid) = ResponseTexts.NormaliseTextForStorage(verdict.Text);
+        var written = ResponseTexts.NormaliseTextForStorage(verdict.Text);
         var (consultation, _) = await Read(cancellation);
-        if ((invalid ?? consultation.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow())) is { } refusal)
+        if (
+            (written?.Refusal ?? consultation.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow())) is
+            { } refusal
+        )
         {
             return refusal;
         }
 
-        var statement = stored is [var text] ? await PrepareStatement(centre, text, cancellation) : null;
+        var statement = written?.Value is { } text ? await PrepareStatement(centre, text, cancellation) : null;
         var signers = Consultation.NewSigners(verdict, centre);
         var closed = await GrainFactory.ClosedAmong(signers, command.By, cancellation);
         return await Execute(command, Decide, BuildResponseView, cancellation);
@@ -57,10 +60,10 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
 
     public Task<Outcome<ResponseView>> ReturnToDrafting(Command command, string reason, CancellationToken cancellation)
     {
-        var (_, stored, invalid) = ResponseTexts.NormaliseTextForStorage(reason);
+        var storedReason = ResponseTexts.NormaliseTextForStorage(reason);
         return Execute(
             command,
-            it => it.ReturnToDrafting(WorkContextFor(it, command), reason, stored.FirstOrDefault(), invalid),
+            it => it.ReturnToDrafting(WorkContextFor(it, command), reason, storedReason),
             BuildResponseView,
             cancellation
         );

@@ -32,14 +32,14 @@ internal sealed partial record Consultation
         return submission.IsUnsent || !(IsOpEd || isImport);
     }
 
-    /// <summary><see cref="Submit"/>, with the texts of the rendered file.</summary>
-    public Decision<ConsultationEvent> SubmitAndStoreFile(
+    /// <summary><see cref="SubmitResponse"/>, with the texts of the rendered file.</summary>
+    public Decision<ConsultationEvent> SubmitResponseAndStoreFile(
         Caller by,
         NewSubmission request,
         Consultation madeOf,
         RenderedSubmission? rendered,
         DateTimeOffset now
-    ) => Submit(by, request, madeOf, rendered?.Submission, now).Storing(rendered?.Texts ?? []);
+    ) => SubmitResponse(by, request, madeOf, rendered?.Submission, now).Storing(rendered?.Texts ?? []);
 
     /// <summary>One request can confirm that the file was sent, change the details and record the outcome.</summary>
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>

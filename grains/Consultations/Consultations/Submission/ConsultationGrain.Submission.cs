@@ -25,7 +25,7 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
             );
             var outcome = await Execute(
                 command,
-                it => it.SubmitAndStoreFile(command.By, submission, before, rendered, Clock.Now()),
+                it => it.SubmitResponseAndStoreFile(command.By, submission, before, rendered, Clock.Now()),
                 BuildSubmissionView,
                 cancellation,
                 CommandOptions.WaitsForOutbox
@@ -35,7 +35,7 @@ internal sealed partial class ConsultationGrain : IConsultationSubmission
     }
 
     public Task<Outcome<ResponseView>> DiscardUnsentFile(Command command, CancellationToken cancellation) =>
-        Execute(command, it => it.Response.DiscardFile(command.By, Clock.Now()), BuildResponseView, cancellation);
+        Execute(command, it => it.Response.DiscardUnsentFile(command.By, Clock.Now()), BuildResponseView, cancellation);
 
     public async Task<Outcome<SubmissionView>> ChangeSubmission(
         Command command,

@@ -84,7 +84,7 @@ internal sealed partial record JointResponse
         names.Join(Named, name => name.Id, verdict => verdict.Centre, (_, verdict) => verdict);
 
     /// <summary>Records a person's confirmation that a finding may be published.</summary>
-    public Decision<ConsultationEvent> ConfirmFinding(ResponseWorkContext work, FindingId id) =>
+    public Decision<ConsultationEvent> ApproveFindingForPublication(ResponseWorkContext work, FindingId id) =>
         CheckIsPartyEditor(work.By) ?? work.ClosedRefusal ?? RecordConfirmation(work.By, id);
 
     public Refusal? CheckCanConfirm(ResponseWorkContext work, PlacedFinding? finding) =>
@@ -121,7 +121,7 @@ internal sealed partial record JointResponse
         CheckCanSubmit(work) ?? CheckInput(request);
 
     /// <summary>The work goes on where it was, with all its answers and its contact person.</summary>
-    public Decision<ConsultationEvent> DiscardFile(Caller by, DateTimeOffset now) =>
+    public Decision<ConsultationEvent> DiscardUnsentFile(Caller by, DateTimeOffset now) =>
         CheckIsLead(by) switch
         {
             { } refusal => refusal,

@@ -78,11 +78,11 @@ internal sealed partial class SourceFetcher(
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(queueTimeout);
-        var isIn = false;
+        var hasSlot = false;
         try
         {
-            using var stay = await limiter.WaitForSlot(request.Address.IdnHost, timeout.Token);
-            isIn = true;
+            using var slot = await limiter.WaitForSlot(request.Address.IdnHost, timeout.Token);
+            hasSlot = true;
             timeout.CancelAfter(options.Timeout);
             using var message = CreateRequest(request);
             using var response = await _client.SendAsync(
@@ -94,7 +94,7 @@ internal sealed partial class SourceFetcher(
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            return FailedHop(isIn ? FetchFailure.TimedOut : FetchFailure.HostBusy);
+            return FailedHop(hasSlot ? FetchFailure.TimedOut : FetchFailure.HostBusy);
         }
         catch (HttpRequestException e)
         {

@@ -7,7 +7,7 @@ internal sealed partial class UpdateGrain : IUpdateAnnouncing
 {
     public async Task SyncWithAnnouncedItem(Command command, Announcement announcement, CancellationToken cancellation)
     {
-        active.MarkUsedAndEvictOldest();
+        activationLimit.MarkUsedAndEvictOldest();
         var sourceTexts = announcement.ReplacesEdits
             ? []
             : await history.TextHashesWrittenByAnnouncedItem(Id, cancellation);

@@ -68,7 +68,7 @@ internal sealed partial record Update
     }
 
     /// <summary>Accepts or declines an invitation, withdraws a consent, or comments.</summary>
-    public Decision<UpdateEvent> Answer(
+    public Decision<UpdateEvent> AnswerInvitation(
         UpdateViewer viewer,
         InvitationAnswer answer,
         ConsentContext context,
@@ -204,7 +204,7 @@ internal sealed partial record Update
         };
     }
 
-    public Decision<UpdateEvent> TakeBack(UpdateViewer viewer, OrganisationId centre, DateTimeOffset now) =>
+    public Decision<UpdateEvent> RevokeInvitation(UpdateViewer viewer, OrganisationId centre, DateTimeOffset now) =>
         (CheckEditorOfOwner(viewer), State, CoPublisherConsents.ConsentOf(centre)) switch
         {
             ({ } refusal, _, _) => refusal,
@@ -215,7 +215,7 @@ internal sealed partial record Update
         };
 
     /// <param name="closed">The centre, if it has closed down.</param>
-    public Decision<UpdateEvent> Reinvite(
+    public Decision<UpdateEvent> ReinviteCoPublisher(
         UpdateViewer viewer,
         OrganisationId centre,
         ImmutableArray<OrganisationId> closed

@@ -20,14 +20,18 @@ internal sealed partial class UpdateGrain : IUpdateCoPublishing
             comment,
             AnsweringCentreIfClosedDown: await GrainFactory.ClosedAmong([answer.Centre], command.By, cancellation)
         );
-        return await Execute(command, (it, viewer) => it.Answer(viewer, answer, context, Clock.Now()), cancellation);
+        return await Execute(
+            command,
+            (it, viewer) => it.AnswerInvitation(viewer, answer, context, Clock.Now()),
+            cancellation
+        );
     }
 
     public Task<Outcome<UpdateView>> RevokeInvitation(
         Command command,
         OrganisationId centre,
         CancellationToken cancellation
-    ) => Execute(command, (it, viewer) => it.TakeBack(viewer, centre, Clock.Now()), cancellation);
+    ) => Execute(command, (it, viewer) => it.RevokeInvitation(viewer, centre, Clock.Now()), cancellation);
 
     public async Task<Outcome<UpdateView>> ReinviteCoPublisher(
         Command command,
@@ -36,7 +40,7 @@ internal sealed partial class UpdateGrain : IUpdateCoPublishing
     )
     {
         var closed = await GrainFactory.ClosedAmong([centre], command.By, cancellation);
-        return await Execute(command, (it, viewer) => it.Reinvite(viewer, centre, closed), cancellation);
+        return await Execute(command, (it, viewer) => it.ReinviteCoPublisher(viewer, centre, closed), cancellation);
     }
 
     public Task<Outcome<UpdateView>> RemoveCoPublisher(

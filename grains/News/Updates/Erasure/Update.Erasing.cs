@@ -22,8 +22,17 @@ internal sealed partial record Update
         return mayHaveCopies ? ConsentingCentres.Append(Owner).Except([erasedBy ?? Owner]) : [];
     }
 
+    /// <summary>True if something was erased here that copies which were merged into this update can still have.</summary>
+    public bool ErasesMergedCopies() => Published is not null && !Redactions.IsEmpty;
+
+    /// <summary>
+    /// A mirrored copy is only erased with a withdrawn update: an erasure takes the external id along, which the mirror
+    /// needs to delete the post.
+    /// </summary>
+    public bool ErasesMergedCopy(bool isMirrored) => !isMirrored || State == UpdateState.Withdrawn;
+
     /// <summary>Erases the texts of a revision.</summary>
-    public Decision<UpdateEvent> Redact(
+    public Decision<UpdateEvent> RedactRevision(
         UpdateViewer viewer,
         RedactionRequest redaction,
         RedactionContext context,

@@ -21,7 +21,7 @@ internal sealed partial record Update
     [JsonIgnore]
     private Update BeforeDeletion => State == UpdateState.Deleted ? With(new DraftRestored()) : this;
 
-    public Decision<UpdateEvent> Delete(UpdateViewer viewer, DateTimeOffset now) =>
+    public Decision<UpdateEvent> DeleteDraft(UpdateViewer viewer, DateTimeOffset now) =>
         (BeforeDeletion.CheckEditorOfOwner(viewer), State) switch
         {
             ({ } refusal, _) => refusal,
@@ -39,7 +39,7 @@ internal sealed partial record Update
         return isDeleted && by.MayReadFor(Owner) && by.MayReadUpdates() ? null : UpdateRefusals.NotFound;
     }
 
-    public Decision<UpdateEvent> Restore(UpdateViewer viewer) =>
+    public Decision<UpdateEvent> RestoreDraft(UpdateViewer viewer) =>
         (BeforeDeletion.CheckEditorOfOwner(viewer), State) switch
         {
             ({ } refusal, _) => refusal,

@@ -49,7 +49,7 @@ internal sealed partial record Update
             _ => this,
         };
 
-    public Decision<UpdateEvent> EndReview(SimilarUpdatesReview review)
+    public Decision<UpdateEvent> ReviewSimilarUpdates(SimilarUpdatesReview review)
     {
         ImmutableArray<UpdateId> decided = [.. SimilarToReview.Intersect(review.Erase.Concat(review.Keep))];
         return decided.IsEmpty ? Decision.AlreadySo : new SimilarUpdatesReviewed(decided);

@@ -25,7 +25,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
         Command command,
         int? revision,
         CancellationToken cancellation
-    ) => EraseEarlier(command, correction: null, revision, cancellation);
+    ) => CorrectAndEraseEarlierRevisions(command, correction: null, revision, cancellation);
 
     public async Task<bool> RemoveDeletedPicture(PictureId picture, CancellationToken cancellation)
     {
@@ -113,7 +113,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
         var context = await history.LoadRedactionContext(redaction.Revision, redaction.Languages, cancellation);
         var outcome = await Execute(
             command,
-            (it, viewer) => it.Redact(viewer, redaction, context, Clock.Now()),
+            (it, viewer) => it.RedactRevision(viewer, redaction, context, Clock.Now()),
             cancellation,
             erasure: erasures.ForRedaction(command, redaction, context, cancellation)
         );
@@ -123,7 +123,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
 
     /// <param name="correction">The change that is saved with the erasure; null for none.</param>
     /// <param name="number">The only revision to erase; null for all.</param>
-    private async Task<Outcome<UpdateView>> EraseEarlier(
+    private async Task<Outcome<UpdateView>> CorrectAndEraseEarlierRevisions(
         Command command,
         RevisionDecision? correction,
         int? number,
@@ -153,19 +153,14 @@ internal sealed partial class UpdateGrain : IUpdateErasure
     private async Task EraseMergedCopies()
     {
         var update = Committed;
-        if (update.Published is null || update.Redactions.IsEmpty)
+        if (!update.ErasesMergedCopies())
         {
             return;
         }
 
-        foreach (var copy in await lookup.FindCopiesMergedInto(Id, update.Owner, CancellationToken.None))
+        var copies = await lookup.FindCopiesMergedInto(Id, update.Owner, CancellationToken.None);
+        foreach (var copy in copies.Where(it => update.ErasesMergedCopy(it.IsMirrored)))
         {
-            // An erasure takes the external id along, which the mirror needs to delete the post.
-            if (copy.IsMirrored && update.State != UpdateState.Withdrawn)
-            {
-                continue;
-            }
-
             for (var revision = copy.Revision; revision > 0; revision--)
             {
                 var command = Command.Internal(update.SystemEditor, $"{Id}:erase-copy:{Guid.CreateVersion7()}");

@@ -51,7 +51,7 @@ internal sealed partial class UpdateGrain
             }
         }
 
-        return await Execute(command, (it, _) => it.EndReview(review), cancellation);
+        return await Execute(command, (it, _) => it.ReviewSimilarUpdates(review), cancellation);
     }
 
     private async Task<Outcome<UpdateView>> EraseSimilar(

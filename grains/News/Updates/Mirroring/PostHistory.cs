@@ -159,12 +159,12 @@ internal sealed record PostHistory
         };
     }
 
-    private PostHistory With(UpdateEvent change, PostWriter by) =>
+    private PostHistory With(UpdateEvent change, PostWriter writer) =>
         change switch
         {
-            UpdateDrafted drafted => (this with { TextWrittenBy = by }).WithWrittenContent(drafted.Said, by),
-            UpdateEdited edited => WithWrittenContent(edited.Said, by),
-            UpdateRevised revised => WithWrittenContent(revised.Said, by),
+            UpdateDrafted drafted => (this with { TextWrittenBy = writer }).WithWrittenContent(drafted.Said, writer),
+            UpdateEdited edited => WithWrittenContent(edited.Said, writer),
+            UpdateRevised revised => WithWrittenContent(revised.Said, writer),
             WriterChanged changed => With(changed),
             OriginalChanged changed => this with { LatestOriginals = OriginalVersion.After(LatestOriginals, changed) },
             OriginalLinkErased erased => WithAttachmentsReplaced(erased.Attached),
@@ -177,14 +177,14 @@ internal sealed record PostHistory
             _ => this,
         };
 
-    private PostHistory WithWrittenContent(ContentHashes contentHashes, PostWriter by)
+    private PostHistory WithWrittenContent(ContentHashes contentHashes, PostWriter writer)
     {
         var before = PostLabelOrAttachment.AllOf(Update.Hashes);
         var after = PostLabelOrAttachment.AllOf(contentHashes);
-        var added = after.Except(before).Select(it => KeyValuePair.Create(it, by));
+        var added = after.Except(before).Select(it => KeyValuePair.Create(it, writer));
         var history = this with { WriterByPart = WriterByPart.SetItems(added) };
-        history = history.WithTakenOriginal(contentHashes, by);
-        return by switch
+        history = history.WithTakenOriginal(contentHashes, writer);
+        return writer switch
         {
             PostWriter.Staff => history with
             {
@@ -201,19 +201,19 @@ internal sealed record PostHistory
         };
     }
 
-    private PostHistory WithTakenOriginal(ContentHashes contentHashes, PostWriter by)
+    private PostHistory WithTakenOriginal(ContentHashes contentHashes, PostWriter writer)
     {
         // A source also changes the pictures of a text that staff have edited.
-        var keepsText = by == PostWriter.Source && contentHashes.Texts.SequenceEqual(Update.Hashes.Texts);
-        if (by == PostWriter.Staff || by != TextWrittenBy || keepsText)
+        var keepsText = writer == PostWriter.Source && contentHashes.Texts.SequenceEqual(Update.Hashes.Texts);
+        if (writer == PostWriter.Staff || writer != TextWrittenBy || keepsText)
         {
             return this;
         }
 
         var ownPictures = contentHashes
             .Pictures()
-            .RemoveAll(it => WriterByPart.GetValueOrDefault(new(PostLabelOrAttachment.Picture, it.Id.Value)) != by);
-        return this with { LatestOriginals = [new(by, contentHashes.WithPictures(ownPictures), IsSummary: null)] };
+            .RemoveAll(it => WriterByPart.GetValueOrDefault(new(PostLabelOrAttachment.Picture, it.Id.Value)) != writer);
+        return this with { LatestOriginals = [new(writer, contentHashes.WithPictures(ownPictures), IsSummary: null)] };
     }
 
     /// <summary>The byline is stored with the link, and outlives it.</summary>

@@ -6,17 +6,17 @@ namespace NetworkBackend.Updates;
 /// <summary>What a mirror or an import changes in an update. It replaces only the parts that it added. Pure.</summary>
 internal sealed class PostRevision
 {
-    private readonly PostWriter _by;
+    private readonly PostWriter _writer;
     private readonly UpdateContent _storedContent;
 
-    public PostRevision(PostHistory history, UpdateContent storedContent, PostWriter by)
+    public PostRevision(PostHistory history, UpdateContent storedContent, PostWriter writer)
     {
-        _by = by;
+        _writer = writer;
         _storedContent = storedContent;
         History = history;
-        if (by > history.TextWrittenBy)
+        if (writer > history.TextWrittenBy)
         {
-            WriterTakeoverEvent = new(by, [.. storedContent.Media.Select(HashOf)]);
+            WriterTakeoverEvent = new(writer, [.. storedContent.Media.Select(HashOf)]);
             History = history.With(WriterTakeoverEvent);
         }
     }
@@ -27,7 +27,7 @@ internal sealed class PostRevision
     /// <summary>Null unless the writer outranks the one that has written the text so far.</summary>
     public WriterChanged? WriterTakeoverEvent { get; }
 
-    private bool IsCurrentTextWriter => _by == History.TextWrittenBy;
+    private bool IsCurrentTextWriter => _writer == History.TextWrittenBy;
 
     /// <summary>Adds to a change what others gave the update, and leaves out the labels that staff removed.</summary>
     public UpdateChange MergeWithOtherWritersParts(UpdateChange sentChange) =>
@@ -51,7 +51,7 @@ internal sealed class PostRevision
     private static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
 
     private bool IsAddedByOthers(string kind, string value) =>
-        History.WriterByPart.GetValueOrDefault(new PostLabelOrAttachment(kind, value)) != _by;
+        History.WriterByPart.GetValueOrDefault(new PostLabelOrAttachment(kind, value)) != _writer;
 
     private ImmutableArray<T>? MergeLabels<T>(
         string kind,
@@ -70,7 +70,7 @@ internal sealed class PostRevision
         ImmutableArray<T> labels = [.. kept.Union(wanted).Take(maxCount)];
 
         // Two writers would otherwise take turns at sorting them.
-        var isUnchanged = (kept.Count > 0 || _by == PostWriter.Export) && labels.ToHashSet().SetEquals(stored);
+        var isUnchanged = (kept.Count > 0 || _writer == PostWriter.Export) && labels.ToHashSet().SetEquals(stored);
         return isUnchanged ? stored : labels;
     }
 
@@ -78,7 +78,7 @@ internal sealed class PostRevision
     private ImmutableArray<FileId> MergeFiles(ImmutableArray<FileId> sentFiles)
     {
         var storedFiles = _storedContent.Files.Select(it => it.Id);
-        if (_by == PostWriter.Export)
+        if (_writer == PostWriter.Export)
         {
             return [.. storedFiles.Union(sentFiles)];
         }

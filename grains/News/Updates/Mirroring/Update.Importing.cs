@@ -58,9 +58,9 @@ internal sealed partial record Update
     /// <summary>
     /// Imports an item, and stores only the texts that the update takes. Any other could never be erased.
     /// </summary>
-    public Decision<UpdateEvent> Import(HashedNews item, bool hasErasedPicture, DateTimeOffset now)
+    public Decision<UpdateEvent> ImportPost(HashedNews item, bool hasErasedPicture, DateTimeOffset now)
     {
-        var decision = Import(item.News, item.From, item.Hashes, now, hasErasedPicture);
+        var decision = ImportPost(item.News, item.From, item.Hashes, now, hasErasedPicture);
         var after = With(decision.Events);
         string?[] taken =
         [
@@ -80,7 +80,7 @@ internal sealed partial record Update
     /// two sources have the same item, only the one that the update came from counts, until that is no longer polled.
     /// </summary>
     /// <param name="hasErasedPicture">True if a picture that the source gave it has been erased.</param>
-    public Decision<UpdateEvent> Import(
+    public Decision<UpdateEvent> ImportPost(
         ImportedNews news,
         ImportedFrom from,
         ContentHashes hashes,
@@ -144,11 +144,19 @@ internal sealed partial record Update
         return CreateSourceEdit(Hashes.WithPictures(remaining), ImportOrigin, now);
     }
 
+    /// <summary>True if the other is published and not imported, and this one's owner publishes or co-publishes it.</summary>
+    /// <param name="other">The update as the public sees it; null if they cannot.</param>
+    public bool IsOwnUpdateOfCentre(UpdateView? other) =>
+        other is { State: UpdateState.Published, Imported: null } && other.Centres.Any(it => it.Id == Owner);
+
     /// <param name="into">The update to merge into.</param>
-    /// <param name="isOfTheCentre">
-    /// True if that one is published, and this one's owner publishes or co-publishes it.
-    /// </param>
-    public Decision<UpdateEvent> Merge(UpdateViewer viewer, UpdateId into, bool isOfTheCentre, DateTimeOffset now) =>
+    /// <param name="isOfTheCentre">The result of <see cref="IsOwnUpdateOfCentre"/> for that one.</param>
+    public Decision<UpdateEvent> MergeIntoOwnUpdate(
+        UpdateViewer viewer,
+        UpdateId into,
+        bool isOfTheCentre,
+        DateTimeOffset now
+    ) =>
         (CheckEditorOfOwner(viewer), State) switch
         {
             ({ } refusal, _) => refusal,

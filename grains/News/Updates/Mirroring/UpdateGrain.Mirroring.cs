@@ -6,15 +6,19 @@ namespace NetworkBackend.Updates;
 /// <summary>Updates that follow a post of another website.</summary>
 internal sealed partial class UpdateGrain : IUpdateMirroring
 {
-    public async Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
+    public async Task<Outcome<UpdateView>> ImportPost(
+        Command command,
+        ImportedNews news,
+        CancellationToken cancellation
+    )
     {
         await BlockReimportOfRemovedPost(news.Owner, sentTexts: [], news.Source, externalId: null, cancellation);
         var hashed = await HashNews(news, cancellation);
         var hasErasedPicture = await HasErasedImportedPicture(news.Owner, cancellation);
-        active.MarkUsedAndEvictOldest();
+        activationLimit.MarkUsedAndEvictOldest();
         return await Execute(
             command,
-            update => update.Import(hashed, hasErasedPicture, Clock.Now()),
+            update => update.ImportPost(hashed, hasErasedPicture, Clock.Now()),
             LoadView,
             cancellation,
             CommandOptions.SkipsEmptyCommand,
@@ -161,10 +165,12 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
     )
     {
         var twin = into == Id ? null : (await GrainFactory.Update(into).Get(Caller.Public, cancellation)).Value;
-        var owner = Committed.Owner;
-        var isOfTheCentre =
-            twin is { State: UpdateState.Published, Imported: null } && twin.Centres.Any(it => it.Id == owner);
-        return await Execute(command, (it, viewer) => it.Merge(viewer, into, isOfTheCentre, Clock.Now()), cancellation);
+        var isOfTheCentre = Committed.IsOwnUpdateOfCentre(twin);
+        return await Execute(
+            command,
+            (it, viewer) => it.MergeIntoOwnUpdate(viewer, into, isOfTheCentre, Clock.Now()),
+            cancellation
+        );
     }
 
     public Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation) =>
@@ -292,7 +298,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         Command command,
         UpdateChange change,
         PostHistory postHistory,
-        PostWriter by,
+        PostWriter writer,
         CancellationToken cancellation
     )
     {
@@ -304,7 +310,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         return await TryRevise(
             command,
             change,
-            new PostRevision(postHistory, storedContent with { Files = files }, by),
+            new PostRevision(postHistory, storedContent with { Files = files }, writer),
             cancellation
         );
     }

@@ -48,7 +48,7 @@ internal sealed partial record Update
     }
 
     /// <summary>Erases the reason that a network gave for a removal.</summary>
-    public Decision<UpdateEvent> AcknowledgeRemoval(UpdateViewer viewer, NetworkId network, DateTimeOffset now)
+    public Decision<UpdateEvent> AcknowledgeNetworkRemoval(UpdateViewer viewer, NetworkId network, DateTimeOffset now)
     {
         if (CheckEditorOfOwner(viewer) is { } refusal)
         {

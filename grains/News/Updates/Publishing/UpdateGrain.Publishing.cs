@@ -17,13 +17,13 @@ internal sealed partial class UpdateGrain : IUpdatePublishing
             before.Hashes.Networks,
             cancellation
         );
-        context = context with { ClosedCentres = await OwnerIfClosedDown(command.By, cancellation) };
+        context = context with { ClosedCentres = await FindClosedOwner(command.By, cancellation) };
         return await Execute(command, (it, viewer) => it.Publish(viewer, context, Clock.Now()), cancellation);
     }
 
     public async Task<Outcome<UpdateView>> Schedule(Command command, Moment at, CancellationToken cancellation)
     {
-        var context = UpdateContext.None with { ClosedCentres = await OwnerIfClosedDown(command.By, cancellation) };
+        var context = UpdateContext.None with { ClosedCentres = await FindClosedOwner(command.By, cancellation) };
         return await Execute(command, (it, viewer) => it.Schedule(viewer, at, context, Clock.Now()), cancellation);
     }
 
@@ -58,13 +58,13 @@ internal sealed partial class UpdateGrain : IUpdatePublishing
     {
         var outcome = await Execute(
             command,
-            (it, viewer) => it.AcknowledgeRemoval(viewer, network, Clock.Now()),
+            (it, viewer) => it.AcknowledgeNetworkRemoval(viewer, network, Clock.Now()),
             cancellation
         );
         return outcome.Refusal;
     }
 
-    private Task<ImmutableArray<OrganisationId>> OwnerIfClosedDown(Caller by, CancellationToken cancellation) =>
+    private Task<ImmutableArray<OrganisationId>> FindClosedOwner(Caller by, CancellationToken cancellation) =>
         GrainFactory.ClosedAmong([Committed.Owner], by, cancellation);
 
     private async Task PublishAsScheduled(Update update, CancellationToken cancellation)

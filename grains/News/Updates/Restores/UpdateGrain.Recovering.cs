@@ -26,29 +26,10 @@ internal sealed partial class UpdateGrain
             return;
         }
 
-        // A mirror may send a corrected text. Nobody vouches that a source's changed post lacks what was erased.
-        var hashes = sentTexts.ToTextHashes().Select(it => it.Hash);
-        UpdateWithdrawn withdrawn = new(RemovalContext.PlaceholderReason.Hash, Clock.Now());
-        if (
-            !await lost.WasRemovedOrErased(
-                Journal.Stream,
-                UpdateRemovals.WithdrawalAndDeletionSteps,
-                countsAsErasure: hash => source is not null || hashes.Contains(hash),
-                cancellation
-            )
-        )
+        ResentPost post = new(source, [.. sentTexts.ToTextHashes().Select(it => it.Hash)]);
+        if (await FindWithdrawalLostInRestore(post, cancellation) is not { } withdrawn)
         {
-            // Only the mirror may undo its own deletion.
-            string[] deletion = [UpdateRemovals.WithdrawnAtSource];
-            if (
-                source is null
-                || !await lost.WasRemovedOrErased(Journal.Stream, deletion, countsAsErasure: _ => false, cancellation)
-            )
-            {
-                return;
-            }
-
-            withdrawn = withdrawn with { AtSource = true };
+            return;
         }
 
         await RecordRemovedPostPlaceholder(
@@ -62,9 +43,36 @@ internal sealed partial class UpdateGrain
         );
     }
 
+    /// <returns>Null if the post may return.</returns>
+    private async Task<UpdateWithdrawn?> FindWithdrawalLostInRestore(ResentPost post, CancellationToken cancellation)
+    {
+        UpdateWithdrawn withdrawn = new(RemovalContext.PlaceholderReason.Hash, Clock.Now());
+        var removals = UpdateRemovals.WithdrawalAndDeletionSteps;
+        if (await lostInRestore.WasRemovedOrErased(Journal.Stream, removals, post.IsBlockedByErasureOf, cancellation))
+        {
+            return withdrawn;
+        }
+
+        var staysDeleted = post.IsBlockedByDeletionAtSource && await WasDeletedAtSourceBeforeRestore(cancellation);
+        return staysDeleted ? withdrawn with { AtSource = true } : null;
+    }
+
+    private Task<bool> WasDeletedAtSourceBeforeRestore(CancellationToken cancellation) =>
+        lostInRestore.WasRemovedOrErased(
+            Journal.Stream,
+            [UpdateRemovals.WithdrawnAtSource],
+            countsAsErasure: _ => false,
+            cancellation
+        );
+
     /// <summary>A mirror may send its corrected post again, with the link that was erased.</summary>
     private Task<bool> WasLinkErasedBeforeRestore(CancellationToken cancellation) =>
-        lost.WasRemovedOrErased(Journal.Stream, [UpdateRemovals.LinkErased], countsAsErasure: _ => false, cancellation);
+        lostInRestore.WasRemovedOrErased(
+            Journal.Stream,
+            [UpdateRemovals.LinkErased],
+            countsAsErasure: _ => false,
+            cancellation
+        );
 
     private async Task RepeatLinkErasureLostInRestore(CancellationToken cancellation)
     {

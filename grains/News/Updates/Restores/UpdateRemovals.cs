@@ -116,7 +116,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
                 context
             ),
             PictureHidden => state.HideImportedPicture(new(removal.AffectedIdsOrDates), context.Now),
-            Deleted => state.Delete(state.SystemEditor, context.Now),
+            Deleted => state.DeleteDraft(state.SystemEditor, context.Now),
             Unscheduled => state.Unschedule(state.SystemEditor),
             Delayed when state.PublishAt < removal.TimeInSubjectPart(0) => new PublicationScheduled(
                 removal.TimeInSubjectPart(0)

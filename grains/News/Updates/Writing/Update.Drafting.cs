@@ -8,6 +8,9 @@ namespace NetworkBackend.Updates;
 /// <summary>The creation of an update.</summary>
 internal sealed partial record Update
 {
+    /// <summary>A key without the scope for activities can only quote the minutes that the public can read.</summary>
+    public static Caller AsReaderOfMinutes(Caller by) => by.MayReadActivities() ? by : Caller.Public;
+
     /// <summary>
     /// Creates the update, invites its co-publishers, and publishes or schedules it if the draft asks for that.
     /// </summary>
@@ -28,7 +31,7 @@ internal sealed partial record Update
     /// <param name="hashes">The draft's content as the event holds it.</param>
     /// <param name="source">The minutes that the text was copied from; null for none.</param>
     /// <param name="externalId">The salted id of a mirrored post; null for other updates.</param>
-    public Decision<UpdateEvent> Draft(
+    public Decision<UpdateEvent> CreateDraft(
         UpdateViewer viewer,
         UpdateDraft draft,
         ContentHashes hashes,

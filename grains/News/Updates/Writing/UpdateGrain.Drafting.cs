@@ -15,7 +15,7 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
         CancellationToken cancellation
     )
     {
-        var reader = command.By.MayReadActivities() ? command.By : Caller.Public;
+        var reader = Update.AsReaderOfMinutes(command.By);
         var quoted = draft.Source is { } source
             ? await GrainFactory
                 .Minutes(source.Activity)
@@ -93,10 +93,10 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
     }
 
     public Task<Outcome<UpdateView>> DeleteDraft(Command command, CancellationToken cancellation) =>
-        Execute(command, (it, viewer) => it.Delete(viewer, Clock.Now()), cancellation);
+        Execute(command, (it, viewer) => it.DeleteDraft(viewer, Clock.Now()), cancellation);
 
     public Task<Outcome<UpdateView>> RestoreDraft(Command command, CancellationToken cancellation) =>
-        Execute(command, (it, viewer) => it.Restore(viewer), cancellation);
+        Execute(command, (it, viewer) => it.RestoreDraft(viewer), cancellation);
 
     public async Task<Outcome<DeletedUpdate>> GetDeleted(Caller by, CancellationToken cancellation)
     {
@@ -128,7 +128,7 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
 
         var outcome = await Execute(
             command,
-            (update, viewer) => update.Draft(viewer, draft, hashes, context, Clock.Now(), source, externalId),
+            (update, viewer) => update.CreateDraft(viewer, draft, hashes, context, Clock.Now(), source, externalId),
             cancellation,
             CommandOptions.IsLikelyFirstAppend
         );
@@ -156,7 +156,7 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
         var (hashes, _) = UpdateTexts.ToHashesAndTexts(draft.Content);
         var context = await lookup.LoadPublisherContext(owner, [owner], content.Networks, cancellation);
         context = context with { ClosedCentres = await GrainFactory.ClosedAmong([owner], by, cancellation) };
-        return Update.None.Draft(by, draft, hashes, context, Clock.Now()).Refusal;
+        return Update.None.CreateDraft(by, draft, hashes, context, Clock.Now()).Refusal;
     }
 
     /// <summary>

@@ -52,7 +52,7 @@ internal sealed partial class UpdateGrain : IUpdateRevising
     {
         var revision = await PrepareRevision(command.By, change, post, cancellation);
         var outcome = change.ErasesEarlier
-            ? await EraseEarlier(command, revision, number: null, cancellation)
+            ? await CorrectAndEraseEarlierRevisions(command, revision, number: null, cancellation)
             : await Execute(
                 command,
                 (it, viewer) => revision.Decide(it, viewer, Clock.Now()),
@@ -81,14 +81,10 @@ internal sealed partial class UpdateGrain : IUpdateRevising
         var context = await lookup.LoadContext(change, before, files, cancellation);
         MergedContent content = new(await history.CurrentContent(cancellation), before.Hashes, change, files);
 
-        var erasesOnlyFiles = change is { ErasesOldFiles: true, ErasesEarlier: false };
-        var invited = change.AskAgain.AddRange(change.Invite ?? []);
-        var mayPublish = change.Then is not null || change.ComparedOriginal is not null || post is not null;
-        var altTexts = change.AltTexts.AddRange(
-            AltTextChange.RequestedAltTexts(content.After.Picture, change.PictureAlt)
-        );
-        var centres = mayPublish ? invited.Add(before.Owner) : invited;
-        var replaced = erasesOnlyFiles
+        RevisionNeeds needs = new(change, IsFromPost: post is not null);
+        var altTexts = needs.AltTextsToSave(content.After);
+        var centres = needs.CentresToCheckForClosing(before.Owner);
+        var replaced = needs.SearchesReplacedFiles
             ? await history.FilesReplacedBy(Id, content.ApplyChangeToHashes(before.Hashes), cancellation)
             : null;
         context = context with

@@ -206,7 +206,7 @@ public class FindingANameInTexts(RunningGateway gateway)
             Published: null,
             IsHeld: false
         );
-        await Grains.Update(new("upd-namedaddress")).Import(ByEditorOf(centre), news, default).Succeeds();
+        await Grains.Update(new("upd-namedaddress")).ImportPost(ByEditorOf(centre), news, default).Succeeds();
         using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         var hit = Assert.Single(await Search(leader, centre));

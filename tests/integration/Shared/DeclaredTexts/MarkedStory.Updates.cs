@@ -151,7 +151,7 @@ internal sealed partial class MarkedStory
             null,
             IsHeld: false
         );
-        await AssertSucceeded(Grains.Update(imported).Import(By(Caller.System), news, default));
+        await AssertSucceeded(Grains.Update(imported).ImportPost(By(Caller.System), news, default));
         return async () =>
         {
             var published = await AssertSucceeded(

@@ -39,7 +39,7 @@ internal static class Example
     public static readonly NewConsultation Found = new(Kbt, Profile, new(Deadline, null), PlanRule.Usual);
 
     public static readonly Consultation Discovered = Consultation.None.After(
-        Consultation.None.Register(Editor(Kbt), Found, NothingMissing, Noon)
+        Consultation.None.Create(Editor(Kbt), Found, NothingMissing, Noon)
     );
     public static readonly Consultation Opened = Discovered.After(Discovered.Open(Editor(Kbt), Noon, NothingMissing));
     public static readonly Consultation Begun = Begin(TwoOfThree);
@@ -76,18 +76,10 @@ internal static class Example
 
     public static Section Section(int number, string text, params ImmutableArray<OrganisationId> contributors)
     {
-        var (section, storedText, refusal) = ResponseTexts.PrepareSection(
-            number,
-            new($"Del {number}", text, contributors)
-        );
-        return section is null
-            ? throw new InvalidOperationException(refusal?.Code)
-            : section with
-            {
-                Findings = KnownFindings(
-                    Findings.Scan(new("con-aaaaaaaaaaaa"), number, section.Title, storedText!.Body)
-                ),
-            };
+        var prepared = ResponseTexts.PrepareSection(number, new($"Del {number}", text, contributors));
+        var (section, storedText) = prepared.Value ?? throw new InvalidOperationException(prepared.Refusal?.Code);
+        var findings = Findings.Scan(new("con-aaaaaaaaaaaa"), number, section.Title, storedText.Body);
+        return section with { Findings = KnownFindings(findings) };
     }
 
     public static ImmutableArray<KnownFinding> KnownFindings(IEnumerable<Finding> findings) =>
@@ -158,12 +150,12 @@ internal static class Example
     {
         var lead = Editor(consultation.Response.Lead);
         return consultation
-            .Submit(lead, Sent, consultation, consultation.BuildSubmission(), now ?? Noon)
+            .SubmitResponse(lead, Sent, consultation, consultation.BuildSubmission(), now ?? Noon)
             .Then(events => consultation.With(events).ConfirmFileWasSent(lead, sentFile: null, now ?? Noon));
     }
 
     public static Decision<ConsultationEvent> FixFile(this Consultation consultation, DateTimeOffset? now = null) =>
-        consultation.Submit(
+        consultation.SubmitResponse(
             Editor(consultation.Response.Lead),
             Finished,
             consultation,

@@ -133,7 +133,7 @@ public class MatchingEntries
         var followed = ExternalCalendar.None.With(new CalendarFollowed());
         var stopped = followed.With(new CalendarStopped());
         var removal = removals
-            .RemovalsIn(new(followed, followed.Stop().Events, stopped, Caller.System, today))
+            .RemovalsIn(new(followed, followed.StopFollowing().Events, stopped, Caller.System, today))
             .Single();
 
         var repeated = removals.DecideRepeatedRemoval(

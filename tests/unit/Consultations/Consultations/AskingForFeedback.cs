@@ -12,11 +12,11 @@ public class AskingForFeedback
     [Fact]
     public void only_the_lead_sets_a_reply_date_and_not_in_the_past()
     {
-        Assert.Equal("yes", OutcomeCode(DecisionsOf(Kbt, draft).ChangeReplyDate(today)));
-        Assert.Equal("response.not_lead", OutcomeCode(DecisionsOf(Varres, draft).ChangeReplyDate(today)));
+        Assert.Equal("yes", OutcomeCode(DecisionsOf(Kbt, draft).SetReplyDate(today)));
+        Assert.Equal("response.not_lead", OutcomeCode(DecisionsOf(Varres, draft).SetReplyDate(today)));
         Assert.Equal(
             "response.reply_date_invalid",
-            OutcomeCode(DecisionsOf(Kbt, draft).ChangeReplyDate(today.AddDays(-1)))
+            OutcomeCode(DecisionsOf(Kbt, draft).SetReplyDate(today.AddDays(-1)))
         );
     }
 
@@ -26,7 +26,7 @@ public class AskingForFeedback
         var due = Noon.AddDays(5);
         var consultation = draft with { Profile = Profile with { Kind = JointTextKind.OralHearing, NotesDue = due } };
 
-        var jointText = consultation.After(DecisionsOf(Kbt, consultation).ChangeReplyDate(today.AddDays(10)));
+        var jointText = consultation.After(DecisionsOf(Kbt, consultation).SetReplyDate(today.AddDays(10)));
 
         var task = ResponseTasks.ForParty(jointText, Varres, PartyDiscussion.None, Noon).Single();
         Assert.Equal((due, due, 0), (jointText.AnswersDueAt, task.Until, task.TimesMovedEarlier));

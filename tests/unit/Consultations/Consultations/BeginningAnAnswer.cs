@@ -22,7 +22,7 @@ public class BeginningAnAnswer
         Assert.Equal(
             "consultation.not_owner",
             OutcomeCode(
-                begun.Change(
+                begun.Edit(
                     Editor(Sagatun),
                     null,
                     new("Ny", null, null, null, null, null, null),

@@ -69,7 +69,7 @@ public class ChangingTheParties
         Assert.Equal(
             "consultation.not_owner",
             OutcomeCode(
-                left.Change(Leader(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon, NothingMissing)
+                left.Edit(Leader(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon, NothingMissing)
             )
         );
     }

@@ -108,7 +108,7 @@ public class ConvertingATimetable
     {
         var finished = stopped.With(new ResponseFileFixed(stopped.BuildSubmission()));
 
-        Assert.True(TimetableConversion.IsDue(finished.After(it => it.DiscardFile(Editor(Kbt), afterStop))));
+        Assert.True(TimetableConversion.IsDue(finished.After(it => it.DiscardUnsentFile(Editor(Kbt), afterStop))));
     }
 
     [Fact]
@@ -152,7 +152,7 @@ public class ConvertingATimetable
         var renaming = ConsultationChange.None with { Title = "Ny lov", Rule = timetable };
         NewResponse response = new(Kbt, [Varres, Bikuben], "nb", TwoOfThree, HidesVerdicts: false, []);
 
-        var renamed = discovered.After(discovered.Change(Editor(Kbt), basedOn: null, renaming, Noon, NothingMissing));
+        var renamed = discovered.After(discovered.Edit(Editor(Kbt), basedOn: null, renaming, Noon, NothingMissing));
         var begun = renamed.After(renamed.BeginResponse(Editor(Kbt), response, NothingMissing, [], Noon));
 
         Assert.Equal(PlanRule.Usual, begun.Rule);

@@ -21,7 +21,7 @@ public class CorrectingTheHeadline
         var jointText = Reopened() with { Profile = Profile with { Reference = read } };
 
         var changed = jointText.After(
-            jointText.Change(Editor(Kbt), null, renumbering with { Reference = printed }, Noon, NothingMissing)
+            jointText.Edit(Editor(Kbt), null, renumbering with { Reference = printed }, Noon, NothingMissing)
         );
 
         Assert.Equal(staysSigned, changed.Response.ValidSignatures.Any());
@@ -41,7 +41,7 @@ public class CorrectingTheHeadline
     {
         var late = Late();
 
-        var changed = late.After(late.Change(Editor(Kbt), null, renumbering, dayAfter, NothingMissing));
+        var changed = late.After(late.Edit(Editor(Kbt), null, renumbering, dayAfter, NothingMissing));
 
         Assert.Equal(("26/2", ConsultationState.Closed), (changed.Profile.Reference, changed.State));
         Assert.Empty(changed.Response.ValidSignatures);
@@ -56,7 +56,7 @@ public class CorrectingTheHeadline
         Assert.All([abandoned, handedOver], it =>
             Assert.Equal(
                 "consultation.is_closed",
-                OutcomeCode(it.Change(Editor(Kbt), null, renumbering, dayAfter, NothingMissing))
+                OutcomeCode(it.Edit(Editor(Kbt), null, renumbering, dayAfter, NothingMissing))
             )
         );
     }

@@ -160,7 +160,7 @@ public class FinishingByTheLead
 
         bool StaysSigned(ConsultationChange change) =>
             jointText
-                .After(jointText.Change(Editor(Kbt), basedOn: null, change, now, NothingMissing))
+                .After(jointText.Edit(Editor(Kbt), basedOn: null, change, now, NothingMissing))
                 .Response.ValidSignatures.Any();
     }
 
@@ -180,7 +180,7 @@ public class FinishingByTheLead
     {
         var signed = asked.Signed(Varres);
         var change = ConsultationChange.None with { Title = "Mer tvang" };
-        var renamed = signed.After(signed.Change(Editor(Kbt), basedOn: null, change, Noon, NothingMissing));
+        var renamed = signed.After(signed.Edit(Editor(Kbt), basedOn: null, change, Noon, NothingMissing));
 
         var corrected = Corrected(renamed.Signed(Varres), "Vi avviser forslaget.");
 

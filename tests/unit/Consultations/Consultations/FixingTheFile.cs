@@ -42,7 +42,7 @@ public class FixingTheFile
         Assert.All([none with { Title = "Ny" }, none with { Issuer = "Ny" }, none with { Reference = "Ny" }], it =>
             Assert.Equal(
                 "response.file_fixed",
-                OutcomeCode(finished.Change(Caller.System, null, it, Noon, NothingMissing))
+                OutcomeCode(finished.Edit(Caller.System, null, it, Noon, NothingMissing))
             )
         );
 
@@ -62,7 +62,7 @@ public class FixingTheFile
         Assert.Equal((nextYear, Noon), (sent.Response.Submission!.At, sent.Response.Submission.FixedAt));
         Assert.Empty(TasksOf(Kbt, sent, nextYear));
         Assert.Equal("so", OutcomeCode(sent.ConfirmFileWasSent(lead, sentFile: null, nextYear)));
-        Assert.Equal("response.is_submitted", OutcomeCode(sent.Response.DiscardFile(lead, nextYear)));
+        Assert.Equal("response.is_submitted", OutcomeCode(sent.Response.DiscardUnsentFile(lead, nextYear)));
     }
 
     [Theory]
@@ -83,7 +83,9 @@ public class FixingTheFile
             IsUnsent = submitter == "unsent import",
         };
 
-        var after = jointText.After(jointText.Submit(by, request, jointText, jointText.BuildSubmission(), Noon));
+        var after = jointText.After(
+            jointText.SubmitResponse(by, request, jointText, jointText.BuildSubmission(), Noon)
+        );
 
         Assert.Equal(isPublic, SubmissionOutbox.OutboxMessageForChange(jointText, after) is not null);
         Assert.Equal(isPublic, after.Response.FixedFile is null);
@@ -96,7 +98,7 @@ public class FixingTheFile
             "response.not_lead",
             OutcomeCode(finished.ConfirmFileWasSent(Leader(Varres), sentFile: null, Noon))
         );
-        Assert.Equal("response.not_lead", OutcomeCode(finished.Response.DiscardFile(Leader(Varres), Noon)));
+        Assert.Equal("response.not_lead", OutcomeCode(finished.Response.DiscardUnsentFile(Leader(Varres), Noon)));
         Assert.Equal(
             "response.not_found",
             OutcomeCode(finished.ConfirmFileWasSent(Leader(Sagatun), sentFile: null, Noon))
@@ -113,10 +115,10 @@ public class FixingTheFile
         var lastHour = Deadline.AddHours(-1);
         var waiting = finished.After(finished.ApplyDueSteps(lastHour));
 
-        var opened = waiting.After(it => it.DiscardFile(lead, lastHour));
+        var opened = waiting.After(it => it.DiscardUnsentFile(lead, lastHour));
 
         Assert.Equal("so", OutcomeCode(opened.ApplyDueSteps(lastHour)));
-        Assert.Equal("so", OutcomeCode(opened.Response.DiscardFile(lead, lastHour)));
+        Assert.Equal("so", OutcomeCode(opened.Response.DiscardUnsentFile(lead, lastHour)));
         Assert.Empty(TasksOf(Varres, opened, lastHour));
         Assert.All([waiting, opened], it =>
             Assert.Equal(

@@ -34,19 +34,22 @@ public class LookingForPersonalData
         Assert.Equal("response.findings_open", OutcomeCode(signed.Submit()));
         Assert.Equal(
             "finding.person_required",
-            OutcomeCode(signed.Response.ConfirmFinding(WorkContext(Editor(Kbt)), finding))
+            OutcomeCode(signed.Response.ApproveFindingForPublication(WorkContext(Editor(Kbt)), finding))
         );
         Assert.Equal(
             "finding.not_found",
-            OutcomeCode(signed.Response.ConfirmFinding(WorkContext(Person(Kbt)), new("fnd-aaaaaaaaaaaa")))
+            OutcomeCode(signed.Response.ApproveFindingForPublication(WorkContext(Person(Kbt)), new("fnd-aaaaaaaaaaaa")))
         );
         Assert.Equal(
             "response.not_found",
-            OutcomeCode(signed.Response.ConfirmFinding(WorkContext(Person(Sagatun)), finding))
+            OutcomeCode(signed.Response.ApproveFindingForPublication(WorkContext(Person(Sagatun)), finding))
         );
-        var confirmed = signed.After(it => it.ConfirmFinding(WorkContext(Person(Kbt)), finding));
+        var confirmed = signed.After(it => it.ApproveFindingForPublication(WorkContext(Person(Kbt)), finding));
         Assert.Equal(ResponseState.Ready, confirmed.Response.State);
-        Assert.Equal("so", OutcomeCode(confirmed.Response.ConfirmFinding(WorkContext(Person(Varres)), finding)));
+        Assert.Equal(
+            "so",
+            OutcomeCode(confirmed.Response.ApproveFindingForPublication(WorkContext(Person(Varres)), finding))
+        );
     }
 
     [Fact]
@@ -56,10 +59,13 @@ public class LookingForPersonalData
         var id = narrow.Response.PersonalDataFindings.Single().Finding.Id;
         Assert.Equal(
             "section.not_contributor",
-            OutcomeCode(narrow.Response.ConfirmFinding(WorkContext(Person(Varres)), id))
+            OutcomeCode(narrow.Response.ApproveFindingForPublication(WorkContext(Person(Varres)), id))
         );
-        Assert.Equal("yes", OutcomeCode(narrow.Response.ConfirmFinding(WorkContext(Person(Bikuben)), id)));
-        Assert.Equal("yes", OutcomeCode(narrow.Response.ConfirmFinding(WorkContext(Person(Kbt)), id)));
+        Assert.Equal(
+            "yes",
+            OutcomeCode(narrow.Response.ApproveFindingForPublication(WorkContext(Person(Bikuben)), id))
+        );
+        Assert.Equal("yes", OutcomeCode(narrow.Response.ApproveFindingForPublication(WorkContext(Person(Kbt)), id)));
     }
 
     [Fact]
@@ -75,12 +81,12 @@ public class LookingForPersonalData
         Assert.Equal(ResponseState.Signing, answered.Response.State);
         Assert.Equal(
             "finding.others_words",
-            OutcomeCode(answered.Response.ConfirmFinding(WorkContext(Person(Varres)), id))
+            OutcomeCode(answered.Response.ApproveFindingForPublication(WorkContext(Person(Varres)), id))
         );
-        Assert.Equal("yes", OutcomeCode(answered.Response.ConfirmFinding(WorkContext(Person(Kbt)), id)));
+        Assert.Equal("yes", OutcomeCode(answered.Response.ApproveFindingForPublication(WorkContext(Person(Kbt)), id)));
         Assert.Equal(
             ResponseState.Ready,
-            answered.After(it => it.ConfirmFinding(WorkContext(Person(Bikuben)), id)).Response.State
+            answered.After(it => it.ApproveFindingForPublication(WorkContext(Person(Bikuben)), id)).Response.State
         );
     }
 
@@ -92,7 +98,7 @@ public class LookingForPersonalData
         Assert.Equal("response.findings_open", OutcomeCode(signed.Submit()));
         Assert.Equal(
             "yes",
-            OutcomeCode(signed.After(it => it.ConfirmFinding(WorkContext(Person(Kbt)), finding)).Submit())
+            OutcomeCode(signed.After(it => it.ApproveFindingForPublication(WorkContext(Person(Kbt)), finding)).Submit())
         );
     }
 
@@ -114,7 +120,7 @@ public class LookingForPersonalData
         };
 
         var confirmed = held.After(it =>
-            it.ConfirmFinding(WorkContext(Person(Kbt)), it.PersonalDataFindings.Single().Finding.Id)
+            it.ApproveFindingForPublication(WorkContext(Person(Kbt)), it.PersonalDataFindings.Single().Finding.Id)
         );
 
         Assert.Contains(TaskTypes.Findings, TasksOfLead(held));

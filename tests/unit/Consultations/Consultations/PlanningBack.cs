@@ -31,7 +31,7 @@ public class PlanningBack
     {
         var later = ConsultationChange.None with { Deadline = new(Deadline.AddDays(14), null) };
 
-        var moved = Signing.After(Signing.Change(Editor(Kbt), basedOn: null, later, Noon, NothingMissing));
+        var moved = Signing.After(Signing.Edit(Editor(Kbt), basedOn: null, later, Noon, NothingMissing));
 
         Assert.Equal((Deadline.AddDays(-7), Deadline.AddDays(7)), (Signing.NextDueAt, moved.NextDueAt));
     }
@@ -41,8 +41,8 @@ public class PlanningBack
     {
         PlanRule rule = new(freeze, comments, signOff, []);
 
-        var registered = Consultation.None.Register(Editor(Kbt), Found with { Rule = rule }, NothingMissing, Noon);
-        var changed = Begun.Change(
+        var registered = Consultation.None.Create(Editor(Kbt), Found with { Rule = rule }, NothingMissing, Noon);
+        var changed = Begun.Edit(
             Editor(Kbt),
             basedOn: null,
             ConsultationChange.None with
@@ -91,7 +91,7 @@ public class WhatTheClockDoes
     {
         var closed = Opened.After(Opened.ApplyDueSteps(Deadline.AddDays(1)));
         var moved = closed.After(
-            closed.Change(
+            closed.Edit(
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(Deadline.AddDays(30), null), null, null, null),
@@ -104,7 +104,7 @@ public class WhatTheClockDoes
         Assert.Equal(
             "consultation.is_closed",
             OutcomeCode(
-                byHand.Change(
+                byHand.Edit(
                     Editor(Kbt),
                     null,
                     new(null, null, null, new(Deadline.AddDays(30), null), null, null, null),
@@ -120,14 +120,14 @@ public class WhatTheClockDoes
     {
         var by = NetworkBackend.Callers.Caller.System;
         var brought = Consultation.None.After(
-            Consultation.None.Register(by, Found, NothingMissing, Deadline.AddYears(1))
+            Consultation.None.Create(by, Found, NothingMissing, Deadline.AddYears(1))
         );
         Assert.Equal(
             (ConsultationState.Discovered, null),
             (brought.After(brought.ApplyDueSteps(Deadline.AddYears(2))).State, brought.NextDueAt)
         );
         var moved = brought.After(
-            brought.Change(
+            brought.Edit(
                 by,
                 null,
                 new(null, null, null, new(Deadline.AddYears(3), null), null, null, null),

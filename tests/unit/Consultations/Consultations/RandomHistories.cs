@@ -133,7 +133,7 @@ public class RandomHistories
                 23 when _random.Next(2) == 0 => Rename(),
                 _ => Take(
                     "move",
-                    _it.Change(
+                    _it.Edit(
                         Editor(_lead),
                         null,
                         new(null, null, null, new(_now.AddDays(_random.Next(5, 90)), null), null, null, null),
@@ -323,7 +323,7 @@ public class RandomHistories
             var fillsIn = change.Reference is not null && _it.Profile.Reference is "";
             return Take(
                 "rename",
-                _it.Change(Editor(_lead), null, change, _now, NothingMissing),
+                _it.Edit(Editor(_lead), null, change, _now, NothingMissing),
                 fillsIn ? null : _said.Clear
             );
         }
@@ -336,7 +336,7 @@ public class RandomHistories
             }
 
             return _random.Next(2) == 0
-                ? Take("discard", Response.DiscardFile(Editor(_lead), _now), () => _fixedLetter = null)
+                ? Take("discard", Response.DiscardUnsentFile(Editor(_lead), _now), () => _fixedLetter = null)
                 : Take("send", _it.ConfirmFileWasSent(Editor(_lead), sentFile: null, _now), NoteSent);
         }
 
@@ -349,8 +349,10 @@ public class RandomHistories
                 .ToArray();
             return open is []
                 ? "nothing found"
-                : Take("confirm", Response.ConfirmFinding(WorkContext(Person(_lead)), open[0].Finding.Id), () =>
-                    _confirmed.Add(open[0].SectionNumber!.Value)
+                : Take(
+                    "confirm",
+                    Response.ApproveFindingForPublication(WorkContext(Person(_lead)), open[0].Finding.Id),
+                    () => _confirmed.Add(open[0].SectionNumber!.Value)
                 );
         }
 

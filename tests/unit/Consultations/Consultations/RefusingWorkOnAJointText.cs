@@ -21,7 +21,7 @@ public class RefusingWorkOnAJointText
     {
         var untitled = Found with { Profile = Profile with { Title = "" } };
 
-        AssertRefused(Exists, Discovered.Register(Editor(Varres), untitled, NothingMissing, Noon));
+        AssertRefused(Exists, Discovered.Create(Editor(Varres), untitled, NothingMissing, Noon));
         AssertRefused(NotTheOwner, Discover(untitled with { Owner = Varres }));
         AssertRefused(notATime, Discover(untitled with { Deadline = skippedHour }));
         AssertRefused(notATime, Discover(untitled with { HeldAt = skippedHour }));
@@ -33,7 +33,7 @@ public class RefusingWorkOnAJointText
         AssertRefused(RemindersOutOfReach, Discover(Found with { Rule = PlanRule.Usual with { ReminderDays = [0] } }));
 
         static Decision<ConsultationEvent> Discover(NewConsultation request) =>
-            Consultation.None.Register(lead, request, NothingMissing, Noon);
+            Consultation.None.Create(lead, request, NothingMissing, Noon);
     }
 
     [Fact]
@@ -44,31 +44,28 @@ public class RefusingWorkOnAJointText
 
         AssertRefused(
             NotTheOwner,
-            Signing.Change(Editor(Varres), 99, renaming with { Deadline = skippedHour }, Noon, NothingMissing)
+            Signing.Edit(Editor(Varres), 99, renaming with { Deadline = skippedHour }, Noon, NothingMissing)
         );
         AssertRefused(
             notATime,
-            Signing.Change(lead, 99, renaming with { Deadline = skippedHour, Issuer = "" }, Noon, NothingMissing)
+            Signing.Edit(lead, 99, renaming with { Deadline = skippedHour, Issuer = "" }, Noon, NothingMissing)
         );
-        AssertRefused(notATime, Signing.Change(lead, 99, renaming with { HeldAt = skippedHour }, Noon, NothingMissing));
-        AssertRefused(
-            notATime,
-            Signing.Change(lead, 99, renaming with { NotesDue = skippedHour }, Noon, NothingMissing)
-        );
-        AssertRefused(NoIssuer, Signing.Change(lead, 99, renaming with { Issuer = "" }, Noon, NothingMissing));
+        AssertRefused(notATime, Signing.Edit(lead, 99, renaming with { HeldAt = skippedHour }, Noon, NothingMissing));
+        AssertRefused(notATime, Signing.Edit(lead, 99, renaming with { NotesDue = skippedHour }, Noon, NothingMissing));
+        AssertRefused(NoIssuer, Signing.Edit(lead, 99, renaming with { Issuer = "" }, Noon, NothingMissing));
         AssertRefused(
             DeadlinePast,
-            Signing.Change(lead, 99, renaming with { Deadline = new(Noon, null) }, Noon, NothingMissing)
+            Signing.Edit(lead, 99, renaming with { Deadline = new(Noon, null) }, Noon, NothingMissing)
         );
         AssertRefused(
             StaleRevision(Signing.Revision),
-            Signing.Change(lead, 99, ConsultationChange.None, Noon, NothingMissing)
+            Signing.Edit(lead, 99, ConsultationChange.None, Noon, NothingMissing)
         );
-        AssertRefused(IsClosed, closedByHand.Change(lead, null, renaming, Noon, NothingMissing));
-        AssertRefused(IsSubmitted, closedByHand.Change(Caller.System, null, renaming, Noon, NothingMissing));
+        AssertRefused(IsClosed, closedByHand.Edit(lead, null, renaming, Noon, NothingMissing));
+        AssertRefused(IsSubmitted, closedByHand.Edit(Caller.System, null, renaming, Noon, NothingMissing));
         AssertRefused(
             IsClosed,
-            Opened.After(Opened.ApplyDueSteps(late)).Change(lead, null, renaming, late, NothingMissing)
+            Opened.After(Opened.ApplyDueSteps(late)).Edit(lead, null, renaming, late, NothingMissing)
         );
     }
 
@@ -175,11 +172,17 @@ public class RefusingWorkOnAJointText
         var finding = section.Findings[0].Id;
         var abandoned = Begun.Response with { Sections = [section], State = ResponseState.Abandoned };
 
-        AssertRefused(IsClosed, Begun.Response.ConfirmFinding(WorkContext(lead, notOpen: IsClosed), finding));
-        AssertRefused(NoFinding, Begun.Response.ConfirmFinding(WorkContext(lead), finding));
-        AssertRefused(FindingNeedsAPerson, abandoned.ConfirmFinding(WorkContext(Editor(Varres)), finding));
-        AssertRefused(NotAContributor, abandoned.ConfirmFinding(WorkContext(Person(Varres)), finding));
-        AssertRefused(NotUnderWay, abandoned.ConfirmFinding(WorkContext(Person(Kbt)), finding));
+        AssertRefused(
+            IsClosed,
+            Begun.Response.ApproveFindingForPublication(WorkContext(lead, notOpen: IsClosed), finding)
+        );
+        AssertRefused(NoFinding, Begun.Response.ApproveFindingForPublication(WorkContext(lead), finding));
+        AssertRefused(
+            FindingNeedsAPerson,
+            abandoned.ApproveFindingForPublication(WorkContext(Editor(Varres)), finding)
+        );
+        AssertRefused(NotAContributor, abandoned.ApproveFindingForPublication(WorkContext(Person(Varres)), finding));
+        AssertRefused(NotUnderWay, abandoned.ApproveFindingForPublication(WorkContext(Person(Kbt)), finding));
     }
 
     [Fact]

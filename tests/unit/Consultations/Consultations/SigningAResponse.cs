@@ -102,7 +102,7 @@ public class SigningAResponse
     [InlineData(" ")]
     public void a_section_title_that_is_not_one_line_is_refused(string title)
     {
-        var (section, _, _) = ResponseTexts.PrepareSection(1, new(title, "Tekst.", null));
+        var section = ResponseTexts.PrepareSection(1, new(title, "Tekst.", null)).Value?.Section;
         Assert.Equal(
             "section.no_title",
             OutcomeCode(Begun.Response.WriteSection(WorkContext(Editor(Kbt)), 1, section!))
@@ -112,7 +112,7 @@ public class SigningAResponse
     [Fact]
     public void the_section_hash_is_the_sha256_of_the_normalised_title_and_text()
     {
-        var (section, _, _) = ResponseTexts.PrepareSection(1, new(" Innledning ", "Vi støtter det. \r\n", null));
+        var section = ResponseTexts.PrepareSection(1, new(" Innledning ", "Vi støtter det. \r\n", null)).Value?.Section;
         var bytes = System.Text.Encoding.UTF8.GetBytes("Innledning\n\nVi støtter det.\n");
         Assert.Equal(Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(bytes)), section!.Hash);
     }
@@ -121,10 +121,9 @@ public class SigningAResponse
     public void a_signature_lapses_on_a_section_with_a_new_title()
     {
         var reopened = Signing.Signed(Varres).After(it => it.Reopen(WorkContext(Editor(Kbt)), "Feil tittel", "hash"));
-        var (renamed, _, _) = ResponseTexts.PrepareSection(
-            2,
-            new("Helt andre innvendinger", "Vi har innvendinger.", null)
-        );
+        var renamed = ResponseTexts
+            .PrepareSection(2, new("Helt andre innvendinger", "Vi har innvendinger.", null))
+            .Value?.Section;
         var changed = reopened.After(it => it.WriteSection(WorkContext(Editor(Kbt)), 1, renamed!));
         Assert.Equal([2], changed.Response.Verdicts[0].LapsedSections(changed.Response.Sections).AsEnumerable());
     }

@@ -22,15 +22,15 @@ public class SubmittingAResponse
     {
         Assert.Equal(
             "response.not_lead",
-            OutcomeCode(ready.Submit(Editor(Varres), Sent, ready, ready.BuildSubmission(), Noon))
+            OutcomeCode(ready.SubmitResponse(Editor(Varres), Sent, ready, ready.BuildSubmission(), Noon))
         );
         Assert.Equal(
             "response.not_found",
-            OutcomeCode(ready.Submit(Editor(Sagatun), Sent, ready, ready.BuildSubmission(), Noon))
+            OutcomeCode(ready.SubmitResponse(Editor(Sagatun), Sent, ready, ready.BuildSubmission(), Noon))
         );
         Assert.Equal(
             "role.editor_required",
-            OutcomeCode(ready.Submit(Reader(Kbt), Sent, ready, ready.BuildSubmission(), Noon))
+            OutcomeCode(ready.SubmitResponse(Reader(Kbt), Sent, ready, ready.BuildSubmission(), Noon))
         );
         Assert.Equal("yes", OutcomeCode(ready.Submit(Deadline.AddTicks(10))));
     }
@@ -52,7 +52,7 @@ public class SubmittingAResponse
         Assert.Equal(
             "response.is_submitted",
             OutcomeCode(
-                submitted.Change(
+                submitted.Edit(
                     Editor(Kbt),
                     null,
                     new("Ny tittel", null, null, null, null, null, null),
@@ -68,7 +68,7 @@ public class SubmittingAResponse
     public void submitting_is_refused_if_the_consultation_changed_after_the_file_was_made()
     {
         var other = ready.After(
-            ready.Change(
+            ready.Edit(
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(Deadline.AddDays(1), null), null, null, null),
@@ -78,9 +78,12 @@ public class SubmittingAResponse
         );
         Assert.Equal(
             "submission.changed_meanwhile",
-            OutcomeCode(other.Submit(Editor(Kbt), Sent, ready, ready.BuildSubmission(), Noon))
+            OutcomeCode(other.SubmitResponse(Editor(Kbt), Sent, ready, ready.BuildSubmission(), Noon))
         );
-        Assert.Equal("submission.changed_meanwhile", OutcomeCode(ready.Submit(Editor(Kbt), Sent, ready, null, Noon)));
+        Assert.Equal(
+            "submission.changed_meanwhile",
+            OutcomeCode(ready.SubmitResponse(Editor(Kbt), Sent, ready, null, Noon))
+        );
     }
 
     [Theory]
@@ -99,7 +102,7 @@ public class SubmittingAResponse
         Assert.Equal(
             outcome,
             OutcomeCode(
-                ready.Submit(
+                ready.SubmitResponse(
                     Editor(Kbt),
                     Sent with
                     {

@@ -47,7 +47,7 @@ public partial class TellingTheCentres
 
     private static readonly Row[] rows =
     [
-        new("writes it down", Consultation.None, it => it.Register(Editor(Kbt), Found, NothingMissing, Noon), ""),
+        new("writes it down", Consultation.None, it => it.Create(Editor(Kbt), Found, NothingMissing, Noon), ""),
         new("moves the deadline before anybody answers", Opened, it => Change(it, new(Deadline.AddDays(1))), ""),
         new("moves the deadline", Begun, it => Change(it, new(Deadline.AddDays(1))), $"consultation.plan_moved: {All}"),
         new("reminds at other times", Begun, it => Change(it, new(Rule: new(0, 0, 0, [5]))), ""),
@@ -98,7 +98,7 @@ public partial class TellingTheCentres
             "looks",
             heldUp,
             it =>
-                it.Response.ConfirmFinding(
+                it.Response.ApproveFindingForPublication(
                     WorkContext(Person(Kbt)),
                     it.Response.PersonalDataFindings.Single().Finding.Id
                 ),
@@ -259,7 +259,7 @@ public partial class TellingTheCentres
         consultation.Response.BeginSigning(WorkContext(Editor(Kbt)));
 
     private static Decision<ConsultationEvent> Change(Consultation consultation, Changed to) =>
-        consultation.Change(
+        consultation.Edit(
             Editor(Kbt),
             null,
             new(to.Title, null, null, to.Deadline is { } deadline ? new(deadline, null) : null, null, null, to.Rule),

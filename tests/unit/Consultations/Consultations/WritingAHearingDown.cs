@@ -42,11 +42,11 @@ public class WritingAHearingDown
             "a deadline that has passed" => Found with { Deadline = new(Noon, null) },
             _ => Found with { Deadline = new(Noon.AddMicroseconds(1), null) },
         };
-        Assert.Equal(outcome, OutcomeCode(Consultation.None.Register(Editor(Kbt), consultation, NothingMissing, Noon)));
+        Assert.Equal(outcome, OutcomeCode(Consultation.None.Create(Editor(Kbt), consultation, NothingMissing, Noon)));
         Assert.Equal(
             outcome,
             OutcomeCode(
-                Discovered.Change(
+                Discovered.Edit(
                     Editor(Kbt),
                     null,
                     new(
@@ -69,16 +69,16 @@ public class WritingAHearingDown
     public void the_operator_can_record_a_consultation_whose_deadline_has_passed() =>
         Assert.Equal(
             "yes",
-            OutcomeCode(Consultation.None.Register(Caller.System, Found, NothingMissing, Deadline.AddYears(1)))
+            OutcomeCode(Consultation.None.Create(Caller.System, Found, NothingMissing, Deadline.AddYears(1)))
         );
 
     [Fact]
     public void a_duplicate_consultation_or_an_owner_that_is_not_a_centre_is_refused()
     {
-        Assert.Equal("consultation.exists", OutcomeCode(Discovered.Register(Editor(Kbt), Found, NothingMissing, Noon)));
+        Assert.Equal("consultation.exists", OutcomeCode(Discovered.Create(Editor(Kbt), Found, NothingMissing, Noon)));
         Assert.Equal(
             "consultation.not_a_centre",
-            OutcomeCode(Consultation.None.Register(Editor(Kbt), Found, new([Kbt]), Noon))
+            OutcomeCode(Consultation.None.Create(Editor(Kbt), Found, new([Kbt]), Noon))
         );
     }
 
@@ -87,7 +87,7 @@ public class WritingAHearingDown
     {
         Assert.All(
             [
-                Consultation.None.Change(
+                Consultation.None.Edit(
                     Editor(Kbt),
                     null,
                     new("Ny", null, null, null, null, null, null),

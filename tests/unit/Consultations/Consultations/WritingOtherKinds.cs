@@ -61,11 +61,11 @@ public class WritingOtherKinds
         Assert.Equal(Deadline.AddDays(30), signing.AnswersDueAt);
         Assert.Equal(
             Deadline.AddDays(40),
-            finished.After(finished.Change(Editor(Kbt), null, moved, late, NothingMissing)).ResponseReadyBy
+            finished.After(finished.Edit(Editor(Kbt), null, moved, late, NothingMissing)).ResponseReadyBy
         );
         Assert.Equal(
             "response.is_submitted",
-            OutcomeCode(finished.Change(Editor(Kbt), null, moved with { Title = "Ny" }, late, NothingMissing))
+            OutcomeCode(finished.Edit(Editor(Kbt), null, moved with { Title = "Ny" }, late, NothingMissing))
         );
     }
 
@@ -77,7 +77,7 @@ public class WritingOtherKinds
 
         Assert.Equal(
             "yes",
-            OutcomeCode(ready.After(ready.Submit()).Change(Editor(Kbt), null, moved, Noon, NothingMissing))
+            OutcomeCode(ready.After(ready.Submit()).Edit(Editor(Kbt), null, moved, Noon, NothingMissing))
         );
     }
 
@@ -130,7 +130,7 @@ public class WritingOtherKinds
         var reopened = Reopened(signed.After(signed.Judge(signed.VerdictOf(Varres, Verdict.Abstain))));
         var change = ConsultationChange.None with { Title = title, Issuer = issuer, Topics = ["hope"] };
 
-        var changed = reopened.After(reopened.Change(Editor(Kbt), null, change, Noon, NothingMissing));
+        var changed = reopened.After(reopened.Edit(Editor(Kbt), null, change, Noon, NothingMissing));
         var signing = changed.After(it => it.BeginSigning(WorkContext(Editor(Kbt))));
 
         Assert.Equal(asked, signing.Response.PartiesWithPendingVerdict.Count());
@@ -142,7 +142,7 @@ public class WritingOtherKinds
     {
         var stored = Reopened(SigningOf(opEd).Signed(Kbt));
         var consultation = Reopened(SigningOf(Found).Signed(Kbt));
-        var renamed = consultation.Change(
+        var renamed = consultation.Edit(
             Editor(Kbt),
             null,
             ConsultationChange.None with
@@ -256,7 +256,7 @@ public class WritingOtherKinds
 
     private static Consultation Moved(Consultation consultation, int days) =>
         consultation.After(
-            consultation.Change(
+            consultation.Edit(
                 Editor(Kbt),
                 null,
                 ConsultationChange.None with
@@ -269,7 +269,7 @@ public class WritingOtherKinds
         );
 
     private static Decision<ConsultationEvent> Discover(NewConsultation text) =>
-        Consultation.None.Register(Editor(Kbt), text, NothingMissing, Noon);
+        Consultation.None.Create(Editor(Kbt), text, NothingMissing, Noon);
 
     private static Consultation SigningOf(NewConsultation text)
     {

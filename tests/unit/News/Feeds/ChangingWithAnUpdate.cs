@@ -26,7 +26,9 @@ public class ChangingWithAnUpdate
 
     [Fact]
     public void accepting_an_invitation_before_publication_changes_no_feed() =>
-        Assert.Empty(Of(Inviting, Inviting.After(Inviting.Answer(Editor(Varres), Varres, ConsentAnswer.Accept))));
+        Assert.Empty(
+            Of(Inviting, Inviting.After(Inviting.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Accept)))
+        );
 
     [Fact]
     public void withdrawing_a_draft_changes_no_feed() => Assert.Empty(Of(Inviting, Dropped));
@@ -35,7 +37,7 @@ public class ChangingWithAnUpdate
     public void a_declined_invitation_changes_no_feed()
     {
         var two = Accepted.After(Accepted.Revise(Editor(Kbt), NoChange with { Invite = [Bikuben] }));
-        Assert.Empty(Of(two, two.After(two.Answer(Editor(Bikuben), Bikuben, ConsentAnswer.Decline))));
+        Assert.Empty(Of(two, two.After(two.AnswerInvitation(Editor(Bikuben), Bikuben, ConsentAnswer.Decline))));
     }
 
     [Fact]
@@ -79,7 +81,7 @@ public class ChangingWithAnUpdate
         var accepted = Accepted with { Hashes = Accepted.Hashes with { Audience = Audience.Members } };
         Assert.Equal(
             ["Changed networks/knutepunkt/members"],
-            Of(accepted, accepted.After(accepted.Answer(Editor(Varres), Varres, ConsentAnswer.Withdraw)))
+            Of(accepted, accepted.After(accepted.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Withdraw)))
         );
     }
 
@@ -87,7 +89,7 @@ public class ChangingWithAnUpdate
     public void a_withdrawn_consent_removes_the_update_from_the_centres_and_joint_feeds() =>
         Assert.Equal(
             ["Left centres/varres", "Left joint"],
-            Of(Accepted, Accepted.After(Accepted.Answer(Editor(Varres), Varres, ConsentAnswer.Withdraw)))
+            Of(Accepted, Accepted.After(Accepted.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Withdraw)))
                 .Where(it => it.StartsWith("Left", StringComparison.Ordinal))
         );
 

@@ -22,7 +22,18 @@ public class AStory
 
     public AStory()
     {
-        Do(_update.Draft(Editor(Kbt), Written with { Invite = [.. invited] }, HashesOf(Content), NothingMissing, Noon));
+        Do(
+            _update.CreateDraft(
+                Editor(Kbt),
+                Written with
+                {
+                    Invite = [.. invited],
+                },
+                HashesOf(Content),
+                NothingMissing,
+                Noon
+            )
+        );
         Do(_update.Publish(Editor(Kbt), NothingMissing, Noon));
     }
 
@@ -82,7 +93,7 @@ public class AStory
     {
         Accept("bikuben");
         Accept("varres");
-        Do(_update.Answer(Editor(new("bikuben")), new("bikuben"), ConsentAnswer.Withdraw));
+        Do(_update.AnswerInvitation(Editor(new("bikuben")), new("bikuben"), ConsentAnswer.Withdraw));
         Assert.Equal(
             ["centres/kbt", "centres/varres"],
             Showing().Where(it => it.StartsWith("centres/", StringComparison.Ordinal))
@@ -93,14 +104,15 @@ public class AStory
     public void a_withdrawn_update_leaves_every_feed_and_a_tombstone_remains()
     {
         Accept("bikuben");
-        Do(_update.Answer(Editor(new("bikuben")), new("bikuben"), ConsentAnswer.Withdraw));
+        Do(_update.AnswerInvitation(Editor(new("bikuben")), new("bikuben"), ConsentAnswer.Withdraw));
         Do(_update.Withdraw(Editor(Kbt), "Feil", Noon));
         Assert.Empty(Showing());
         Assert.All(_feeds.Values, it => Assert.False(it.Known!.IsPresent));
         Assert.Equal(UpdateRefusals.Withdrawn, _update.CheckVisible(As("public")));
     }
 
-    private void Accept(string centre) => Do(_update.Answer(Editor(new(centre)), new(centre), ConsentAnswer.Accept));
+    private void Accept(string centre) =>
+        Do(_update.AnswerInvitation(Editor(new(centre)), new(centre), ConsentAnswer.Accept));
 
     private IEnumerable<string> Showing() =>
         _feeds.Where(it => it.Value.Entry is not null).Select(it => it.Key.Value).Order(StringComparer.Ordinal);

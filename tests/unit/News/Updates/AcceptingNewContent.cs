@@ -57,14 +57,17 @@ public class AcceptingNewContent
     {
         Assert.Equal(
             UpdateRefusals.HasNewContent,
-            withNewContent.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 1).Refusal
+            withNewContent.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Accept, read: 1).Refusal
         );
         var firstAsked = Published.Written("Det motsatte.", UpdateChangeKind.NewContent);
         Assert.Equal(
             UpdateRefusals.HasNewContent,
-            firstAsked.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 1).Refusal
+            firstAsked.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Accept, read: 1).Refusal
         );
-        Assert.Equal("yes", OutcomeCode(withNewContent.Answer(Editor(Varres), Varres, ConsentAnswer.Decline, read: 1)));
+        Assert.Equal(
+            "yes",
+            OutcomeCode(withNewContent.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Decline, read: 1))
+        );
     }
 
     [Fact]
@@ -73,7 +76,9 @@ public class AcceptingNewContent
         var corrected = Published
             .Written("Velkommen.", UpdateChangeKind.Correction)
             .Written("Velkommen!!", UpdateChangeKind.Correction);
-        var accepted = corrected.After(corrected.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 2));
+        var accepted = corrected.After(
+            corrected.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Accept, read: 2)
+        );
         Assert.Equal([Varres], accepted.AcceptedCentres);
         Assert.Equal([new(Varres, 2) { Writing = 2 }], accepted.OutdatedConsents.ToArray());
         Assert.Contains(Varres, accepted.CentresWithUnreadChanges.ToArray());
@@ -152,8 +157,10 @@ public class AcceptingNewContent
     [Fact]
     public void only_the_latest_answers_comment_is_kept_and_its_author_or_the_owner_can_erase_comments()
     {
-        var first = Published.After(Published.Answer(Editor(Varres), Varres, ConsentAnswer.Decline, comment: "one"));
-        var second = first.After(first.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, comment: "two"));
+        var first = Published.After(
+            Published.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Decline, comment: "one")
+        );
+        var second = first.After(first.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Accept, comment: "two"));
         Assert.Equal([new(Varres, "two")], second.AnswerComments.ToArray());
         Assert.Equal(
             UpdateRefusals.WrittenMeanwhile,
@@ -171,12 +178,15 @@ public class AcceptingNewContent
     [Fact]
     public void only_the_owner_can_revoke_an_invitation_and_only_before_an_answer()
     {
-        var taken = Inviting.After(Inviting.TakeBack(Editor(Kbt), Varres, Noon));
+        var taken = Inviting.After(Inviting.RevokeInvitation(Editor(Kbt), Varres, Noon));
         Assert.Equal((UpdateState.Draft, 0), (taken.State, taken.CoPublisherConsents.Length));
-        Assert.Equal("so", OutcomeCode(taken.TakeBack(Editor(Kbt), Varres, Noon)));
-        Assert.Equal(UpdateRefusals.HasAnswered, Accepted.TakeBack(Editor(Kbt), Varres, Noon).Refusal);
-        Assert.Equal(UpdateRefusals.NotTheOwner, Published.TakeBack(Editor(Varres), Varres, Noon).Refusal);
-        Assert.Equal(UpdateState.Published, Published.After(Published.TakeBack(Editor(Kbt), Varres, Noon)).State);
+        Assert.Equal("so", OutcomeCode(taken.RevokeInvitation(Editor(Kbt), Varres, Noon)));
+        Assert.Equal(UpdateRefusals.HasAnswered, Accepted.RevokeInvitation(Editor(Kbt), Varres, Noon).Refusal);
+        Assert.Equal(UpdateRefusals.NotTheOwner, Published.RevokeInvitation(Editor(Varres), Varres, Noon).Refusal);
+        Assert.Equal(
+            UpdateState.Published,
+            Published.After(Published.RevokeInvitation(Editor(Kbt), Varres, Noon)).State
+        );
     }
 }
 
@@ -187,5 +197,5 @@ file static class Steps
         update.After(update.Revise(Editor(Kbt), NoChange with { Texts = [new("nb", "Åpen dag", text)], Kind = kind }));
 
     public static Update Answered(this Update update, ConsentAnswer answer) =>
-        update.After(update.Answer(Editor(Varres), Varres, answer));
+        update.After(update.AnswerInvitation(Editor(Varres), Varres, answer));
 }

@@ -7,10 +7,10 @@ namespace NetworkBackend.Tests.Updates;
 public class AnsweringAnInvitation
 {
     private static readonly Update declined = Published.After(
-        Published.Answer(Editor(Varres), Varres, ConsentAnswer.Decline)
+        Published.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Decline)
     );
     private static readonly Update nameTaken = Accepted.After(
-        Accepted.Answer(Editor(Varres), Varres, ConsentAnswer.Withdraw)
+        Accepted.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Withdraw)
     );
 
     //                              accept  decline              withdraw  comment
@@ -30,7 +30,8 @@ public class AnsweringAnInvitation
         };
         Assert.Equal(
             expected,
-            Enum.GetValues<ConsentAnswer>().Select(it => OutcomeCode(update.Answer(Editor(Varres), Varres, it)))
+            Enum.GetValues<ConsentAnswer>()
+                .Select(it => OutcomeCode(update.AnswerInvitation(Editor(Varres), Varres, it)))
         );
     }
 
@@ -39,8 +40,8 @@ public class AnsweringAnInvitation
     [InlineData(ConsentAnswer.Decline)]
     public void giving_the_same_answer_twice_changes_nothing(ConsentAnswer answer)
     {
-        var once = Published.After(Published.Answer(Editor(Varres), Varres, answer));
-        Assert.Equal("so", OutcomeCode(once.Answer(Editor(Varres), Varres, answer)));
+        var once = Published.After(Published.AnswerInvitation(Editor(Varres), Varres, answer));
+        Assert.Equal("so", OutcomeCode(once.AnswerInvitation(Editor(Varres), Varres, answer)));
     }
 
     [Fact]
@@ -51,10 +52,12 @@ public class AnsweringAnInvitation
         );
         Assert.Equal([new(Varres, 1) { Writing = 1 }], changed.OutdatedConsents.ToArray());
         Assert.Contains(FeedId.OfCentre(Varres), changed.Feeds);
-        var confirmed = changed.After(changed.Answer(Editor(Varres), Varres, ConsentAnswer.Accept));
+        var confirmed = changed.After(changed.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Accept));
         Assert.Empty(confirmed.OutdatedConsents);
-        Assert.Equal("so", OutcomeCode(confirmed.Answer(Editor(Varres), Varres, ConsentAnswer.Accept)));
-        Assert.Empty(changed.After(changed.Answer(Editor(Varres), Varres, ConsentAnswer.Withdraw)).OutdatedConsents);
+        Assert.Equal("so", OutcomeCode(confirmed.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Accept)));
+        Assert.Empty(
+            changed.After(changed.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Withdraw)).OutdatedConsents
+        );
     }
 
     [Fact]
@@ -83,7 +86,8 @@ public class AnsweringAnInvitation
         var two = Accepted.After(Accepted.Revise(Editor(Kbt), NoChange with { Invite = [Bikuben] }));
         Assert.Equal(
             [new(Varres, ConsentState.Accepted), new(Bikuben, ConsentState.Declined)],
-            two.After(two.Answer(Editor(Bikuben), Bikuben, ConsentAnswer.Decline)).CoPublisherConsents.ToArray()
+            two.After(two.AnswerInvitation(Editor(Bikuben), Bikuben, ConsentAnswer.Decline))
+                .CoPublisherConsents.ToArray()
         );
     }
 
@@ -92,30 +96,36 @@ public class AnsweringAnInvitation
 
     [Fact]
     public void the_owner_cannot_answer_for_an_invited_centre() =>
-        Assert.Equal(UpdateRefusals.NotYourCentre, Published.Answer(Editor(Kbt), Varres, ConsentAnswer.Accept).Refusal);
+        Assert.Equal(
+            UpdateRefusals.NotYourCentre,
+            Published.AnswerInvitation(Editor(Kbt), Varres, ConsentAnswer.Accept).Refusal
+        );
 
     [Fact]
     public void a_reader_cannot_answer_an_invitation() =>
         Assert.Equal(
             CommonRefusals.NotAnEditor,
-            Published.Answer(Reader(Varres), Varres, ConsentAnswer.Accept).Refusal
+            Published.AnswerInvitation(Reader(Varres), Varres, ConsentAnswer.Accept).Refusal
         );
 
     [Fact]
     public void a_centre_that_was_not_invited_cannot_answer() =>
         Assert.Equal(
             UpdateRefusals.NotInvited,
-            Published.Answer(Editor(Bikuben), Bikuben, ConsentAnswer.Accept).Refusal
+            Published.AnswerInvitation(Editor(Bikuben), Bikuben, ConsentAnswer.Accept).Refusal
         );
 
     [Fact]
     public void the_owner_cannot_withdraw_its_own_consent() =>
-        Assert.Equal(UpdateRefusals.OwnerStands, Published.Answer(Editor(Kbt), Kbt, ConsentAnswer.Withdraw).Refusal);
+        Assert.Equal(
+            UpdateRefusals.OwnerStands,
+            Published.AnswerInvitation(Editor(Kbt), Kbt, ConsentAnswer.Withdraw).Refusal
+        );
 
     [Fact]
     public void answering_is_refused_once_the_update_is_withdrawn() =>
         Assert.Equal(
             UpdateRefusals.IsWithdrawn,
-            Withdrawn.Answer(Editor(Varres), Varres, ConsentAnswer.Accept).Refusal
+            Withdrawn.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Accept).Refusal
         );
 }

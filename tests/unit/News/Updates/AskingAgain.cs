@@ -64,7 +64,7 @@ public class AskingAgain
     private static Update Asked(Update update) => update.After(update.ReinviteDeclined(Editor(Kbt), [Varres]));
 
     private static Update Answered(Update update, ConsentAnswer answer) =>
-        update.After(update.Answer(Editor(Varres), Varres, answer));
+        update.After(update.AnswerInvitation(Editor(Varres), Varres, answer));
 
     private static Update Rewritten(Update update) =>
         update.After(update.Revise(Editor(Kbt), NoChange with { Texts = [new("nb", "Åpen dag", "Ta med en venn.")] }));

@@ -60,7 +60,7 @@ public class CheckingContent
 
     private static string Decide(UpdateContent content, UpdateContext? context = null) =>
         OutcomeCode(
-            Update.None.Draft(
+            Update.None.CreateDraft(
                 Editor(Kbt),
                 Written with
                 {

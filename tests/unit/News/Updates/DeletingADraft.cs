@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Updates;
 
 public class DeletingADraft
 {
-    private static readonly Update deletedDraft = Inviting.After(Inviting.Delete(Editor(Kbt), Noon));
+    private static readonly Update deletedDraft = Inviting.After(Inviting.DeleteDraft(Editor(Kbt), Noon));
 
     [Theory]
     [InlineData("owner's editor", "yes", "yes")]
@@ -16,8 +16,8 @@ public class DeletingADraft
     [InlineData("operator", "yes", "yes")]
     public void only_the_owner_or_operator_can_delete_or_restore_a_draft(string caller, string deletes, string restores)
     {
-        Assert.Equal(deletes, OutcomeCode(Inviting.Delete(As(caller), Noon)));
-        Assert.Equal(restores, OutcomeCode(deletedDraft.Restore(As(caller))));
+        Assert.Equal(deletes, OutcomeCode(Inviting.DeleteDraft(As(caller), Noon)));
+        Assert.Equal(restores, OutcomeCode(deletedDraft.RestoreDraft(As(caller))));
     }
 
     [Theory]
@@ -25,13 +25,13 @@ public class DeletingADraft
     [InlineData("withdrawn", "update.is_withdrawn")]
     [InlineData("unknown", "update.not_found")]
     public void a_published_withdrawn_or_unknown_update_cannot_be_deleted(string state, string word) =>
-        Assert.Equal(word, OutcomeCode(In(state).Delete(Editor(Kbt), Noon)));
+        Assert.Equal(word, OutcomeCode(In(state).DeleteDraft(Editor(Kbt), Noon)));
 
     [Fact]
     public void deleting_or_restoring_twice_changes_nothing()
     {
-        Assert.Equal("so", OutcomeCode(deletedDraft.Delete(Editor(Kbt), Noon.AddDays(1))));
-        Assert.Equal("so", OutcomeCode(Inviting.Restore(Editor(Kbt))));
+        Assert.Equal("so", OutcomeCode(deletedDraft.DeleteDraft(Editor(Kbt), Noon.AddDays(1))));
+        Assert.Equal("so", OutcomeCode(Inviting.RestoreDraft(Editor(Kbt))));
     }
 
     [Fact]
@@ -48,8 +48,8 @@ public class DeletingADraft
     public void a_restored_draft_keeps_its_invitations_but_not_its_schedule()
     {
         var planned = Inviting.After(Inviting.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), NothingMissing, Noon));
-        var deleted = planned.After(planned.Delete(Editor(Kbt), Noon));
-        var back = deleted.After(deleted.Restore(Editor(Kbt)));
+        var deleted = planned.After(planned.DeleteDraft(Editor(Kbt), Noon));
+        var back = deleted.After(deleted.RestoreDraft(Editor(Kbt)));
         Assert.Equal((UpdateState.Inviting, null, null), (back.State, back.PublishAt, back.NextDeadline));
         Assert.Equal(Inviting.CoPublisherConsents, back.CoPublisherConsents);
     }
@@ -63,7 +63,9 @@ public class DeletingADraft
         Assert.Equal(
             "so",
             OutcomeCode(
-                deletedDraft.After(deletedDraft.Restore(Editor(Kbt))).WithdrawForErasureWhenDue("r", Noon.AddDays(30))
+                deletedDraft
+                    .After(deletedDraft.RestoreDraft(Editor(Kbt)))
+                    .WithdrawForErasureWhenDue("r", Noon.AddDays(30))
             )
         );
     }
@@ -75,7 +77,7 @@ public class DeletingADraft
         Assert.Equal((UpdateState.Withdrawn, Noon.AddDays(30)), (withdrawn.State, withdrawn.NextDeadline));
 
         var erased = withdrawn.After(
-            withdrawn.Redact(Editor(Kbt), new(1, [], "r"), withdrawn.Hashes.Texts, Noon.AddDays(30))
+            withdrawn.RedactRevision(Editor(Kbt), new(1, [], "r"), withdrawn.Hashes.Texts, Noon.AddDays(30))
         );
         Assert.Null(erased.NextDeadline);
     }

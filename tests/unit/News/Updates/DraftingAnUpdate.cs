@@ -6,7 +6,16 @@ namespace NetworkBackend.Tests.Updates;
 public class DraftingAnUpdate
 {
     private static Decision<UpdateEvent> Decide(UpdateDraft draft, Caller? by = null, UpdateContext? context = null) =>
-        Update.None.Draft(by ?? Editor(Kbt), draft, HashesOf(draft.Content), context ?? NothingMissing, Noon);
+        Update.None.CreateDraft(by ?? Editor(Kbt), draft, HashesOf(draft.Content), context ?? NothingMissing, Noon);
+
+    [Fact]
+    public void a_key_without_the_scope_for_activities_quotes_minutes_as_the_public()
+    {
+        var forNews = Editor(Kbt) with { Scopes = ["updates.write"] };
+        var forActivities = Editor(Kbt) with { Scopes = ["activities.write"] };
+        Assert.Equal(Caller.Public, Update.AsReaderOfMinutes(forNews));
+        Assert.Equal(forActivities, Update.AsReaderOfMinutes(forActivities));
+    }
 
     [Fact]
     public void a_new_update_starts_as_a_draft() => Assert.Equal(UpdateState.Draft, Draft.State);
@@ -48,7 +57,7 @@ public class DraftingAnUpdate
     [Fact]
     public void a_second_draft_with_the_same_id_is_refused()
     {
-        var again = Draft.Draft(Editor(Kbt), Written, HashesOf(Content), NothingMissing, Noon);
+        var again = Draft.CreateDraft(Editor(Kbt), Written, HashesOf(Content), NothingMissing, Noon);
         Assert.Equal((UpdateRefusals.Exists, true), (again.Refusal, again.Events.IsEmpty));
     }
 

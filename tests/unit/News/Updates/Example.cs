@@ -30,14 +30,23 @@ internal static class Example
     );
 
     public static readonly Update Draft = Update.None.After(
-        Update.None.Draft(Editor(Kbt), Written, HashesOf(Content), NothingMissing, Noon)
+        Update.None.CreateDraft(Editor(Kbt), Written, HashesOf(Content), NothingMissing, Noon)
     );
     public static readonly Update Inviting = Update.None.After(
-        Update.None.Draft(Editor(Kbt), Written with { Invite = [Varres] }, HashesOf(Content), NothingMissing, Noon)
+        Update.None.CreateDraft(
+            Editor(Kbt),
+            Written with
+            {
+                Invite = [Varres],
+            },
+            HashesOf(Content),
+            NothingMissing,
+            Noon
+        )
     );
     public static readonly Update Published = Inviting.After(Inviting.Publish(Editor(Kbt), NothingMissing, Noon));
     public static readonly Update Accepted = Published.After(
-        Published.Answer(Editor(Varres), Varres, ConsentAnswer.Accept)
+        Published.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Accept)
     );
     public static readonly Update Withdrawn = Published.After(Published.Withdraw(Editor(Kbt), "Feil", Noon));
 
@@ -80,7 +89,7 @@ internal static class Example
         );
     }
 
-    public static Decision<UpdateEvent> Answer(
+    public static Decision<UpdateEvent> AnswerInvitation(
         this Update update,
         UpdateViewer who,
         OrganisationId centre,
@@ -88,7 +97,7 @@ internal static class Example
         int? read = null,
         string? comment = null
     ) =>
-        update.Answer(
+        update.AnswerInvitation(
             who,
             new InvitationAnswer(centre, answer),
             new ConsentContext(
@@ -99,13 +108,13 @@ internal static class Example
             Noon
         );
 
-    public static Decision<UpdateEvent> Redact(
+    public static Decision<UpdateEvent> RedactRevision(
         this Update update,
         Caller by,
         RedactionRequest redaction,
         ImmutableArray<TextHash> texts,
         DateTimeOffset now
-    ) => update.Redact(by, redaction, new RedactionContext(texts, update.WriteCount), now);
+    ) => update.RedactRevision(by, redaction, new RedactionContext(texts, update.WriteCount), now);
 
     /// <summary>The update in a state, by its name in a table.</summary>
     public static Update In(string state) =>

@@ -49,7 +49,9 @@ public class ImportingAnUpdate
     public void an_import_without_a_date_gets_the_time_of_import() =>
         Assert.Equal(
             Noon,
-            Update.None.After(Update.None.Import(News() with { Published = null }, From(first), first, Noon)).Published
+            Update
+                .None.After(Update.None.ImportPost(News() with { Published = null }, From(first), first, Noon))
+                .Published
         );
 
     [Fact]
@@ -117,13 +119,13 @@ public class ImportingAnUpdate
     public void a_text_that_was_erased_without_the_excerpt_mark_does_not_return_with_it()
     {
         var corrected = imported.After(Import(imported, second));
-        var erased = corrected.After(corrected.Redact(Editor(Kbt), new(1, [], "navn"), first.Texts, Noon));
+        var erased = corrected.After(corrected.RedactRevision(Editor(Kbt), new(1, [], "navn"), first.Texts, Noon));
         UpdateText excerpt = new("nb", "Kafé", "Vi har åpent. […]");
         var marked = HashesOf(Written.Content with { Texts = [excerpt] });
         var news = News() with { Text = excerpt };
 
-        Assert.NotEmpty(corrected.Import(news, From(marked), marked, Noon).Events);
-        Assert.Empty(erased.Import(news, From(marked), marked, Noon).Events);
+        Assert.NotEmpty(corrected.ImportPost(news, From(marked), marked, Noon).Events);
+        Assert.Empty(erased.ImportPost(news, From(marked), marked, Noon).Events);
     }
 
     [Fact]
@@ -139,7 +141,9 @@ public class ImportingAnUpdate
     [Fact]
     public void a_source_link_that_returns_becomes_current_and_is_no_longer_a_former_link()
     {
-        var moved = imported.After(imported.Import(News(), From(second) with { LinkHash = "new-link" }, second, Noon));
+        var moved = imported.After(
+            imported.ImportPost(News(), From(second) with { LinkHash = "new-link" }, second, Noon)
+        );
         var back = moved.After(Import(moved, first));
 
         Assert.Equal(("new-link", "link"), (moved.ImportOrigin!.LinkHash, Assert.Single(moved.FormerOriginHashes)));
@@ -151,22 +155,25 @@ public class ImportingAnUpdate
     {
         var corrected = imported.After(Import(imported, second));
         var relinked = corrected.After(
-            corrected.Import(News(), From(second) with { LinkHash = "new-link" }, second, Noon)
+            corrected.ImportPost(News(), From(second) with { LinkHash = "new-link" }, second, Noon)
         );
 
         Assert.Equal("new-link", relinked.ImportOrigin!.LinkHash);
-        Assert.Empty(relinked.Import(News(), From(second) with { LinkHash = "third-link" }, second, Noon).Events);
-        Assert.Empty(imported.Import(News(), From(first) with { LinkHash = "new-link" }, first, Noon).Events);
+        Assert.Empty(relinked.ImportPost(News(), From(second) with { LinkHash = "third-link" }, second, Noon).Events);
+        Assert.Empty(imported.ImportPost(News(), From(first) with { LinkHash = "new-link" }, first, Noon).Events);
     }
 
     [Fact]
     public void a_merged_update_points_to_its_duplicate_and_cannot_be_changed()
     {
-        var merged = imported.After(imported.Merge(Editor(Kbt), new("upd-own"), true, Noon));
+        var merged = imported.After(imported.MergeIntoOwnUpdate(Editor(Kbt), new("upd-own"), true, Noon));
         Assert.Equal((UpdateState.Merged, new UpdateId("upd-own")), (merged.State, merged.MergedInto));
         Assert.Empty(Import(merged, second).Events);
-        Assert.Equal(Decision.AlreadySo, merged.Merge(Editor(Kbt), new("upd-own"), true, Noon));
-        Assert.Equal("update.is_merged", merged.Merge(Editor(Kbt), new("upd-third"), true, Noon).Refusal?.Code);
+        Assert.Equal(Decision.AlreadySo, merged.MergeIntoOwnUpdate(Editor(Kbt), new("upd-own"), true, Noon));
+        Assert.Equal(
+            "update.is_merged",
+            merged.MergeIntoOwnUpdate(Editor(Kbt), new("upd-third"), true, Noon).Refusal?.Code
+        );
         Assert.Equal("update.is_merged", merged.Revise(Editor(Kbt), NoChange with { Tags = ["x"] }).Refusal?.Code);
     }
 
@@ -181,7 +188,7 @@ public class ImportingAnUpdate
         Assert.Equal(
             code,
             (which == "imported" ? imported : Published)
-                .Merge(Editor(Kbt), new("upd-own"), isOfTheCentre, Noon)
+                .MergeIntoOwnUpdate(Editor(Kbt), new("upd-own"), isOfTheCentre, Noon)
                 .Refusal?.Code
         );
 
@@ -190,13 +197,44 @@ public class ImportingAnUpdate
     [InlineData("other editor")]
     [InlineData("public")]
     public void only_the_owners_editors_can_merge_an_import(string who) =>
-        Assert.NotNull(imported.Merge(As(who), new("upd-own"), true, Noon).Refusal);
+        Assert.NotNull(imported.MergeIntoOwnUpdate(As(who), new("upd-own"), true, Noon).Refusal);
+
+    [Fact]
+    public void only_a_published_update_that_the_centre_did_not_import_is_a_merge_target()
+    {
+        var own = PublishedViewOf(Kbt);
+        Assert.True(imported.IsOwnUpdateOfCentre(own));
+        Assert.False(imported.IsOwnUpdateOfCentre(own with { State = UpdateState.Withdrawn }));
+        Assert.False(imported.IsOwnUpdateOfCentre(own with { Imported = new(sourceA, Link: null) }));
+        Assert.False(imported.IsOwnUpdateOfCentre(PublishedViewOf(Bikuben)));
+        Assert.False(imported.IsOwnUpdateOfCentre(other: null));
+    }
+
+    private static UpdateView PublishedViewOf(OrganisationId owner) =>
+        new(
+            new("upd-own"),
+            Version: 1,
+            UpdateState.Published,
+            owner,
+            Revision: 1,
+            Content,
+            Redactions: [],
+            Centres: [new(owner, ConsentState.Owner)],
+            Created: Noon,
+            PublishAt: null,
+            Missed: null,
+            Published: Noon,
+            Revised: null,
+            Withdrawn: null,
+            Reason: null,
+            Full: false
+        );
 
     private static Decision<UpdateEvent> Import(Update update, ContentHashes hashes, bool isHeld = false) =>
-        update.Import(News(isHeld), From(hashes), hashes, Noon);
+        update.ImportPost(News(isHeld), From(hashes), hashes, Noon);
 
     private static Decision<UpdateEvent> ImportFromB(Update update, ContentHashes hashes, SourceId? inPlaceOf = null) =>
-        update.Import(
+        update.ImportPost(
             News() with
             {
                 Source = sourceB,

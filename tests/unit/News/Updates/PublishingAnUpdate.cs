@@ -75,7 +75,7 @@ public class PublishingAnUpdate
     [Fact]
     public void a_published_update_joins_the_feed_of_a_centre_that_accepted_the_draft()
     {
-        var agreed = Inviting.After(Inviting.Answer(Editor(Varres), Varres, ConsentAnswer.Accept));
+        var agreed = Inviting.After(Inviting.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Accept));
         Assert.Contains(FeedId.OfCentre(Varres), agreed.After(agreed.Publish(Editor(Kbt), NothingMissing, Noon)).Feeds);
     }
 }

@@ -9,7 +9,7 @@ public class RemovingACoPublisher
 
     [Theory, InlineData(ConsentAnswer.Accept), InlineData(ConsentAnswer.Decline), InlineData(ConsentAnswer.Withdraw)]
     public void every_answer_of_a_removed_centre_is_refused(ConsentAnswer answer) =>
-        Assert.Equal(UpdateRefusals.WasRemoved, removed.Answer(Editor(Varres), Varres, answer).Refusal);
+        Assert.Equal(UpdateRefusals.WasRemoved, removed.AnswerInvitation(Editor(Varres), Varres, answer).Refusal);
 
     [Fact]
     public void the_update_leaves_the_removed_centres_feeds() => Assert.True(Published.Feeds.SetEquals(removed.Feeds));
@@ -31,24 +31,28 @@ public class RemovingACoPublisher
 
     [Fact]
     public void inviting_again_twice_changes_nothing() =>
-        Assert.Equal("so", OutcomeCode(Reinvite(removed).Reinvite(Editor(Kbt), Varres, closed: [])));
+        Assert.Equal("so", OutcomeCode(Reinvite(removed).ReinviteCoPublisher(Editor(Kbt), Varres, closed: [])));
 
     [Fact]
     public void only_the_owner_removes_and_invites_again()
     {
         Assert.Equal(UpdateRefusals.NotTheOwner, Accepted.RemoveCoPublisher(Editor(Varres), Varres, Noon).Refusal);
-        Assert.Equal(UpdateRefusals.NotTheOwner, removed.Reinvite(Editor(Varres), Varres, closed: []).Refusal);
+        Assert.Equal(
+            UpdateRefusals.NotTheOwner,
+            removed.ReinviteCoPublisher(Editor(Varres), Varres, closed: []).Refusal
+        );
     }
 
     [Fact]
     public void a_closed_centre_is_not_invited_again() =>
-        Assert.Equal("centre.closed", OutcomeCode(removed.Reinvite(Editor(Kbt), Varres, closed: [Varres])));
+        Assert.Equal("centre.closed", OutcomeCode(removed.ReinviteCoPublisher(Editor(Kbt), Varres, closed: [Varres])));
 
     [Fact]
     public void a_centre_without_an_invitation_is_not_invited_again() =>
-        Assert.Equal(UpdateRefusals.NotAsked, removed.Reinvite(Editor(Kbt), Bikuben, closed: []).Refusal);
+        Assert.Equal(UpdateRefusals.NotAsked, removed.ReinviteCoPublisher(Editor(Kbt), Bikuben, closed: []).Refusal);
 
     private static Update Remove(Update update) => update.After(update.RemoveCoPublisher(Editor(Kbt), Varres, Noon));
 
-    private static Update Reinvite(Update update) => update.After(update.Reinvite(Editor(Kbt), Varres, closed: []));
+    private static Update Reinvite(Update update) =>
+        update.After(update.ReinviteCoPublisher(Editor(Kbt), Varres, closed: []));
 }

@@ -58,6 +58,6 @@ public class RestoringAnImportedUpdate
     private static Decision<UpdateEvent> Import(Update update, ImportedNews news)
     {
         var hashes = HashesOf(Content with { Picture = news.Picture });
-        return update.Import(news, new ImportedFrom(news.Source, LinkHash: null, hashes.Texts[0]), hashes, Noon);
+        return update.ImportPost(news, new ImportedFrom(news.Source, LinkHash: null, hashes.Texts[0]), hashes, Noon);
     }
 }

@@ -105,7 +105,7 @@ public class RevisingAnUpdate
     [Fact]
     public void inviting_a_centre_that_declined_changes_nothing()
     {
-        var declined = Published.After(Published.Answer(Editor(Varres), Varres, ConsentAnswer.Decline));
+        var declined = Published.After(Published.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Decline));
         Assert.Equal("so", OutcomeCode(declined.Revise(Editor(Kbt), NoChange with { Invite = [Varres] })));
     }
 

@@ -82,7 +82,7 @@ public class SchedulingAnUpdate
     public void a_draft_can_be_created_and_scheduled_in_one_step()
     {
         var draft = Update.None.After(
-            Update.None.Draft(
+            Update.None.CreateDraft(
                 Editor(Kbt),
                 Written with
                 {
@@ -102,7 +102,7 @@ public class SchedulingAnUpdate
         Assert.Equal(
             "update.schedule_past",
             OutcomeCode(
-                Update.None.Draft(
+                Update.None.CreateDraft(
                     Editor(Kbt),
                     Written with
                     {

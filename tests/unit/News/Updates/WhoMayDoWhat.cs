@@ -331,7 +331,7 @@ public class WhoMayDoWhat
     ) =>
         Assert.Equal(
             expected,
-            states.Select(it => OutcomeCode(In(it).Answer(As(caller), Varres, ConsentAnswer.Accept)))
+            states.Select(it => OutcomeCode(In(it).AnswerInvitation(As(caller), Varres, ConsentAnswer.Accept)))
         );
 
     [Theory]
@@ -383,7 +383,7 @@ public class WhoMayDoWhat
         Assert.Equal(
             expected,
             states.Select(it =>
-                OutcomeCode(In(it).Answer(As(caller), new OrganisationId(centre), ConsentAnswer.Accept))
+                OutcomeCode(In(it).AnswerInvitation(As(caller), new OrganisationId(centre), ConsentAnswer.Accept))
             )
         );
 
@@ -440,7 +440,9 @@ public class WhoMayDoWhat
     ) =>
         Assert.Equal(
             expected,
-            states.Select(it => OutcomeCode(In(it).Draft(As(caller), Written, HashesOf(Content), NothingMissing, Noon)))
+            states.Select(it =>
+                OutcomeCode(In(it).CreateDraft(As(caller), Written, HashesOf(Content), NothingMissing, Noon))
+            )
         );
 
     [Theory]

@@ -31,7 +31,7 @@ public class WithdrawingAJointUpdate
     [Fact]
     public void an_unanswered_invitation_and_an_unpublished_draft_give_no_notice()
     {
-        var draft = Inviting.After(Inviting.Answer(Editor(Varres), Varres, ConsentAnswer.Accept));
+        var draft = Inviting.After(Inviting.AnswerInvitation(Editor(Varres), Varres, ConsentAnswer.Accept));
 
         Assert.Empty(Withdraw(Published).CentresWithUnreadChanges);
         Assert.Empty(Withdraw(draft).CentresWithUnreadChanges);
