@@ -63,6 +63,13 @@ public class GrainCalls
     private static bool IsCallTo(Type grain, MethodBase method) =>
         implementations.Contains(method) && grain.IsAssignableTo(method.DeclaringType);
 
+    private static bool IsExecute(MethodBase method) =>
+        method is { Name: "Execute", DeclaringType.Namespace: "NetworkBackend.Shared.Journals" };
+
+    /// <summary>The grain's own methods that the base can wait for. Whether it does so is an option of the command.</summary>
+    private static IEnumerable<MethodBase> OverriddenStepsOf(Type? grain) =>
+        grain?.GetTypeInfo().DeclaredMethods.Where(it => it.Name is "Deliver" or "AppendDecision") ?? [];
+
     private static HashSet<MethodBase> Reachable(
         IEnumerable<MethodBase> first,
         Func<MethodBase, IEnumerable<MethodBase>> next
@@ -100,7 +107,8 @@ public class GrainCalls
         {
             var stateMachine = method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType;
             var body = stateMachine?.GetTypeInfo().GetDeclaredMethod(nameof(IAsyncStateMachine.MoveNext)) ?? method;
-            found = [.. Code.Of(body).OfType<MethodBase>()];
+            var called = Code.Of(body).OfType<MethodBase>().ToList();
+            found = called.Any(IsExecute) ? [.. called, .. OverriddenStepsOf(method.DeclaringType)] : [.. called];
             _callees[method] = found;
         }
 

@@ -65,7 +65,7 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
         {
             await gateway.CreateCentre();
             return (await Get(Filled("/GrainStats/{*grainName}"), visitor.Cookies)).Text.Contains(
-                "CentreGrain.Put",
+                "CentreGrain.SaveProfile",
                 StringComparison.Ordinal
             );
         });

@@ -36,7 +36,7 @@ public class WritingJointTexts(RunningGateway gateway)
         await outsider.Post($"{text}/centres/{former}/decline", null).IsProblem(404, "consultation.not_found");
         await outsider
             .Patch($"{text}/submission", new { eraseEarlier = true }, ("If-Match", "*"))
-            .IsProblem(404, "consultation.not_found");
+            .IsProblem(404, "response.not_found");
         var printed = await Submit(text, (lead, "sign"), (critic, "dissent"));
 
         Assert.DoesNotContain(critic, printed.Said(), StringComparison.Ordinal);
