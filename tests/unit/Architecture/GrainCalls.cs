@@ -66,9 +66,9 @@ public class GrainCalls
     private static bool IsExecute(MethodBase method) =>
         method is { Name: "Execute", DeclaringType.Namespace: "NetworkBackend.Shared.Journals" };
 
-    /// <summary>The grain's own methods that the base can wait for. Whether it does so is an option of the command.</summary>
-    private static IEnumerable<MethodBase> OverriddenStepsOf(Type? grain) =>
-        grain?.GetTypeInfo().DeclaredMethods.Where(it => it.Name is "Deliver" or "AppendDecision") ?? [];
+    /// <summary>Every command counts as waiting for the outbox, because its options are not evaluated.</summary>
+    private static IEnumerable<MethodBase> OutboxDeliveryOf(Type? grain) =>
+        grain?.GetTypeInfo().DeclaredMethods.Where(it => it.Name == "Deliver") ?? [];
 
     private static HashSet<MethodBase> Reachable(
         IEnumerable<MethodBase> first,
@@ -108,7 +108,7 @@ public class GrainCalls
             var stateMachine = method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType;
             var body = stateMachine?.GetTypeInfo().GetDeclaredMethod(nameof(IAsyncStateMachine.MoveNext)) ?? method;
             var called = Code.Of(body).OfType<MethodBase>().ToList();
-            found = called.Any(IsExecute) ? [.. called, .. OverriddenStepsOf(method.DeclaringType)] : [.. called];
+            found = called.Any(IsExecute) ? [.. called, .. OutboxDeliveryOf(method.DeclaringType)] : [.. called];
             _callees[method] = found;
         }
 
