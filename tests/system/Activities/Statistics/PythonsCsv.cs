@@ -23,7 +23,7 @@ internal static class PythonsCsv
             await File.WriteAllBytesAsync(path, file);
             ProcessStartInfo start = new(
                 Python,
-                [Path.Combine(Repository.Root, "tests", "system", "Activities", "Evidence", "read_csv.py"), path]
+                [Path.Combine(Repository.Root, "tests", "system", "Activities", "Statistics", "read_csv.py"), path]
             )
             {
                 RedirectStandardOutput = true,

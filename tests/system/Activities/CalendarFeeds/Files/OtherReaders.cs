@@ -34,7 +34,7 @@ internal static class OtherReaders
                         "tests",
                         "system",
                         "Activities",
-                        "Calendars",
+                        "CalendarFeeds",
                         "Files",
                         "read_calendar.py"
                     ),
