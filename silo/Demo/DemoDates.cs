@@ -2,6 +2,7 @@ using NetworkBackend.Deadlines;
 using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpeningHours;
+using NetworkBackend.VisitCounts;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Silo.Demo;
@@ -53,16 +54,44 @@ internal static class DemoDates
     {
         var last = today.DayOfYear == 1 ? today : today.AddDays(-1);
         var dates = times.ScheduledDaysBetween(times.From ?? today, last);
-        return
-        [
-            .. dates.Select(
-                (it, i) => new OfferingCountChange(it.Date, usualPeople + deviations[i % deviations.Length])
-            ),
-        ];
+        return [.. dates.Select((it, i) => new OfferingCountChange(it.Date, Vary(usualPeople, i)))];
     }
+
+    /// <summary>
+    /// A house's visits: this month's day by day, and a total for each earlier month, which is one event instead of
+    /// twenty. January also has last year's months. Today's figure is left for the visitor to enter.
+    /// </summary>
+    /// <remarks>A house that has not been open yet this year gets a figure for 1 January, so that the year has one.</remarks>
+    public static ImmutableArray<VisitCountChange> VisitsInYear(WeeklyTimes hours, int usualVisits, DateOnly today)
+    {
+        DateOnly first = new(today.AddMonths(-1).Year, 1, 1);
+        var days = hours
+            .ScheduledDaysBetween(first, today.AddDays(-1))
+            .Select((it, i) => new VisitCountChange(new VisitTally(it.Date), Vary(usualVisits, i)))
+            .ToList();
+        if (!days.Exists(it => it.Tally.First.Year == today.Year))
+        {
+            days.Add(new(new VisitTally(new DateOnly(today.Year, 1, 1)), usualVisits));
+        }
+
+        var byMonth = days.ToLookup(it => FirstOfMonth(it.Tally.First));
+        var totals =
+            from month in byMonth
+            where month.Key < FirstOfMonth(today)
+            select new VisitCountChange(new VisitTally(month.Key, IsMonth: true), month.Sum(it => it.Visits));
+        return [.. totals, .. byMonth[FirstOfMonth(today)]];
+    }
+
+    /// <summary>A group's first date from today on; null if it has none within four weeks.</summary>
+    public static DateOnly? NextDate(WeeklyTimes times, DateOnly today) =>
+        times.ScheduledDaysBetween(today, today.AddDays(28)).Select(it => (DateOnly?)it.Date).FirstOrDefault();
 
     public static IEnumerable<DateOnly> HolidaysInYearFrom(DateOnly first) =>
         Enumerable.Range(0, 365).Select(first.AddDays).Where(it => PublicHolidays.On(it) is not null);
+
+    private static int Vary(int usual, int index) => Math.Max(0, usual + deviations[index % deviations.Length]);
+
+    private static DateOnly FirstOfMonth(DateOnly day) => new(day.Year, day.Month, 1);
 
     private static DateOnly StepToWorkingDay(DateOnly day, int step)
     {

@@ -10,6 +10,7 @@ using NetworkBackend.OpeningHours;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Updates;
+using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Silo.Demo;
 
@@ -47,6 +48,12 @@ internal sealed record DemoFile
 
     /// <summary>How many people usually come to an offering, by its id. Its recent dates get figures.</summary>
     public IReadOnlyDictionary<string, int>? Attendance { get; init; }
+
+    /// <summary>How many usually visit a centre on a day when it is open, by its id. Its year gets figures.</summary>
+    public IReadOnlyDictionary<string, int>? HouseVisits { get; init; }
+
+    /// <summary>The note for an offering's next date, by its id.</summary>
+    public IReadOnlyDictionary<string, string>? DateNotes { get; init; }
 
     /// <summary>The language that was chosen for the texts that have translations in the file.</summary>
     [JsonIgnore]
@@ -126,6 +133,8 @@ internal sealed record DemoFile
             Activities = [.. Activities ?? [], .. more.Activities ?? []],
             Offerings = [.. Offerings ?? [], .. more.Offerings ?? []],
             Attendance = more.Attendance ?? Attendance,
+            HouseVisits = more.HouseVisits ?? HouseVisits,
+            DateNotes = more.DateNotes ?? DateNotes,
         };
     }
 
@@ -189,7 +198,15 @@ internal sealed record DemoFile
         string? FirstVisit = null,
         bool OnHolidays = false,
         StepFreeEntrance? StepFree = null
-    );
+    )
+    {
+        public WeeklyTimes ToWeeklyTimes() =>
+            new(
+                Times: [.. Times.Select(it => new WeeklyTime([.. it.Days], it.Starts, it.Ends))],
+                Exceptions: [],
+                OnHolidays: OnHolidays
+            );
+    }
 
     internal sealed record Time(IReadOnlyList<DayOfWeek> Days, TimeOnly Starts, TimeOnly Ends);
 

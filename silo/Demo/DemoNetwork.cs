@@ -5,7 +5,6 @@ using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.OpeningHours;
 using NetworkBackend.Silo.Hosting;
-using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Silo.Demo;
 
@@ -34,6 +33,7 @@ internal sealed class DemoNetwork(
     DemoConsultations consultations,
     DemoActivities activities,
     DemoOfferings offerings,
+    DemoVisits visits,
     IReadModel readModel,
     SiloSettings settings,
     TimeProvider clock
@@ -54,6 +54,7 @@ internal sealed class DemoNetwork(
             CreateAndPublishFeedItems(demo, folder, cancellation),
             activities.CreatePastActivities(demo, cancellation),
             offerings.CreateOfferings(demo, cancellation),
+            visits.CountVisits(demo, cancellation),
             leader.RegisterAndGrantRoles(demo, cancellation)
         );
     }
@@ -145,11 +146,10 @@ internal sealed class DemoNetwork(
         if (centre.Hours is { } hours)
         {
             var today = Oslo.DayOf(clock.GetUtcNow());
-            WeeklyTimes week = new(
-                Times: [.. hours.Times.Select(it => new WeeklyTime([.. it.Days], it.Starts, it.Ends))],
-                Exceptions: centre.Example ? DemoDates.AsUsualAnswersForSeasons(today) : [],
-                OnHolidays: hours.OnHolidays
-            );
+            var week = hours.ToWeeklyTimes() with
+            {
+                Exceptions = centre.Example ? DemoDates.AsUsualAnswersForSeasons(today) : [],
+            };
             CentreHours writtenHours = new(week, hours.Visits, FirstVisit: hours.FirstVisit, Checked: today)
             {
                 StepFree = hours.StepFree,

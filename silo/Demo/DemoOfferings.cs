@@ -16,8 +16,10 @@ internal sealed class DemoOfferings(IGrainFactory grains, TimeProvider clock)
     /// <summary>Each figure is an event, so a longer history would slow the first start.</summary>
     private const int DaysWithFigures = 21;
 
+    private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
+
     public Task CreateOfferings(DemoFile demo, CancellationToken cancellation) =>
-        Task.WhenAll((demo.Offerings ?? []).Select(it => CreateAndCount(demo, it, cancellation)));
+        Task.WhenAll((demo.Offerings ?? []).Select(it => CreateWithFiguresAndNote(demo, it, cancellation)));
 
     /// <summary>A group with figures begins with the first of them, so that the year lacks none.</summary>
     public static WeeklyTimes TimesOf(DemoFile demo, DemoFile.Offering offering, DateOnly today)
@@ -34,9 +36,13 @@ internal sealed class DemoOfferings(IGrainFactory grains, TimeProvider clock)
         );
     }
 
-    private async Task CreateAndCount(DemoFile demo, DemoFile.Offering offering, CancellationToken cancellation)
+    private async Task CreateWithFiguresAndNote(
+        DemoFile demo,
+        DemoFile.Offering offering,
+        CancellationToken cancellation
+    )
     {
-        var today = Oslo.DayOf(clock.GetUtcNow());
+        var today = Today;
         var times = TimesOf(demo, offering, today);
         var grain = grains.Offering(new($"off-{Digest.Of(offering.Id, 20)}"));
         DemoSteps.ThrowIfRefused(
@@ -53,6 +59,27 @@ internal sealed class DemoOfferings(IGrainFactory grains, TimeProvider clock)
             var counts = DemoDates.CountsSinceStart(times, usualPeople, today);
             var command = DemoSteps.CommandFor("count", offering.Id);
             DemoSteps.ThrowIfRefused(await grain.RecordHeadCounts(command, counts, cancellation));
+        }
+
+        if (demo.DateNotes?.GetValueOrDefault(offering.Id) is { } text && DemoDates.NextDate(times, Today) is { } day)
+        {
+            await WriteNote(grain, offering, new DateNote(day, text), cancellation);
+        }
+    }
+
+    private async Task WriteNote(
+        IOfferingGrain grain,
+        DemoFile.Offering offering,
+        DateNote note,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await grain.SetDateNote(DemoSteps.CommandFor("note", offering.Id), note, cancellation);
+
+        // A note for a day that has just ended is refused, which must not stop a start at midnight.
+        if (note.Day >= Today)
+        {
+            DemoSteps.ThrowIfRefused(outcome);
         }
     }
 

@@ -179,6 +179,7 @@ public static class NetworkSilo
             .AddSingleton<DemoConsultations>()
             .AddSingleton<DemoActivities>()
             .AddSingleton<DemoOfferings>()
+            .AddSingleton<DemoVisits>()
             .AddSingleton<DemoUpdates>()
             .AddSingleton<DemoLeader>()
             .AddSingleton<RepeatedErasures>()

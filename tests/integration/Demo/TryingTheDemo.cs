@@ -12,6 +12,7 @@ using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Web.Desk.Demo;
+using NetworkBackend.Web.Desk.VisitCounts;
 
 namespace NetworkBackend.Tests.Demo;
 
@@ -54,6 +55,8 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
         await PublishesTogether(newcomer);
         await SignsTogether(newcomer);
         await OrganisesTogether(newcomer);
+        await CountsTodaysVisits(newcomer);
+        await SharesTheWeek(newcomer);
         await PostsAsAMunicipality(newcomer);
         await AssertNotOperator(newcomer);
     }
@@ -148,6 +151,7 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
         await newcomer.Open("/desk/eksempel-mjosa/arets-tall");
 
         Assert.NotEmpty(newcomer.Page.QuerySelectorAll("[aria-labelledby=uke] td:not(.by)"));
+        newcomer.Shows("Huset: minst");
         await newcomer.Open(firstPage);
     }
 
@@ -222,8 +226,30 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
         await Tests.Waiting.Until(async () => (await TitlesInFeed("eksempel-midt")).Contains("Vaffeldag"));
     }
 
+    private async Task CountsTodaysVisits(Visitor newcomer)
+    {
+        await newcomer.Open("/desk/eksempel-midt");
+        await newcomer.Follow("Tell årets besøk");
+        var before = newcomer.Page.QuerySelector("#huset")!.TextContent;
+        await newcomer.Follow(newcomer.Page.QuerySelectorAll("[aria-labelledby=huset] a")[^1].TextContent.Trim());
+        await newcomer.Press("Lagre", (VisitFields.NameOf(new(Oslo.DayOf(_gateway.Loaded))), "90"));
+
+        Assert.NotEqual(before, newcomer.Page.QuerySelector("#huset")!.TextContent);
+    }
+
+    private static async Task SharesTheWeek(Visitor newcomer)
+    {
+        await newcomer.Open("/desk/eksempel-midt");
+        await newcomer.Follow("Del uka");
+
+        var text = newcomer.Page.QuerySelector(".sharing textarea")!.TextContent;
+        Assert.Contains("Morgenkaffe", text, StringComparison.Ordinal);
+        Assert.Contains("Vi tar med kakao", text, StringComparison.Ordinal);
+    }
+
     private static async Task PostsAsAMunicipality(Visitor newcomer)
     {
+        await newcomer.Open("/desk/eksempel-midt");
         await newcomer.Follow("Kommunen");
         await newcomer.Follow("Eksempelnettverket");
         await newcomer.Follow("Skriv en sak");

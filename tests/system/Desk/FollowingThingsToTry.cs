@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Desk;
 public sealed class FollowingThingsToTry(SiteInAnOrdinaryWeek site) : IClassFixture<SiteInAnOrdinaryWeek>
 {
     [BrowserFact]
-    public async Task the_tour_ends_with_a_joint_update_a_letter_with_two_signatures_and_a_joint_activity()
+    public async Task each_step_of_the_tour_has_its_result_when_followed_literally()
     {
         ViewportSize phone = new() { Width = 390, Height = 844 };
         await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = phone });
@@ -28,6 +28,8 @@ public sealed class FollowingThingsToTry(SiteInAnOrdinaryWeek site) : IClassFixt
         await PublishTogether(page);
         await SignTogether(page);
         await OrganiseTogether(page);
+        await CountVisits(page);
+        await ShareTheWeek(page);
     }
 
     private async Task PublishTogether(IPage page)
@@ -85,6 +87,26 @@ public sealed class FollowingThingsToTry(SiteInAnOrdinaryWeek site) : IClassFixt
         await Press(page, "Co-organise");
 
         await Expect(page.Locator("main > .done")).ToBeVisibleAsync();
+    }
+
+    private static async Task CountVisits(IPage page)
+    {
+        await BeginStep(page, "Open the latest month, enter how many visited today and save.");
+        var before = await page.Locator("#huset").InnerTextAsync();
+        await SiteInABrowser.Follow(page.Locator("[aria-labelledby=huset] a").Last);
+        await page.Locator("main input[type=number]").Last.FillAsync("9");
+        await Press(page, "Save");
+
+        await Expect(page.Locator("#huset")).Not.ToHaveTextAsync(before);
+    }
+
+    private static async Task ShareTheWeek(IPage page)
+    {
+        await BeginStep(page, "Press ‘Share’ to get it as text, or ‘Print’ for a sheet to put up.");
+
+        await Expect(page.Locator("main button:text-is('Share')")).ToBeVisibleAsync();
+        await Expect(page.Locator("main button:text-is('Print')")).ToBeVisibleAsync();
+        await Expect(page.Locator(".week")).ToContainTextAsync("Vi tar med kakao");
     }
 
     private static async Task BeginStep(IPage page, string instruction)

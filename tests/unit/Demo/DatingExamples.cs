@@ -2,6 +2,8 @@ using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.OpeningHours;
 using NetworkBackend.Silo.Demo;
 using NetworkBackend.Tests.Silo;
+using NetworkBackend.VisitCounts;
+using NetworkBackend.Web.Layout;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.Demo;
@@ -52,6 +54,38 @@ public class DatingExamples
             Assert.Contains(counts, it => it.Day.Year == today.Year);
             Assert.DoesNotContain(counts, it => it.Day > today);
         });
+    }
+
+    [Fact]
+    public async Task the_first_demo_centre_has_a_note_in_the_rest_of_the_week_on_every_day_of_a_year()
+    {
+        var demo = await DemoFile.Read(SiloHost.WholeDemoFile, "nb", CancellationToken.None);
+        var noted = demo.Offerings!.Where(it => demo.DateNotes!.ContainsKey(it.Id)).ToList();
+
+        Assert.All(noted, it => Assert.Equal(demo.Examples.First(), it.Centre));
+        Assert.All(moments.Select(Oslo.DayOf), today =>
+        {
+            var dates = noted.ConvertAll(it => DemoDates.NextDate(DemoOfferings.TimesOf(demo, it, today), today));
+            Assert.DoesNotContain(null, dates);
+            Assert.InRange(dates.Min()!.Value, today, DayRange.WeekOf(today).Last);
+        });
+    }
+
+    [Fact]
+    public async Task every_demo_house_has_valid_visits_in_the_current_year_on_every_day_of_a_year()
+    {
+        var demo = await DemoFile.Read(SiloHost.WholeDemoFile, "nb", CancellationToken.None);
+
+        foreach (var centre in demo.Centres.Where(it => it.Example))
+        {
+            Assert.All(moments.Select(Oslo.DayOf), today =>
+            {
+                var counts = DemoDates.VisitsInYear(centre.Hours!.ToWeeklyTimes(), demo.HouseVisits![centre.Id], today);
+                VisitContext context = new(Caller.System, new(centre.Id), IsCentre: true, today);
+                Assert.Null(VisitBook.Empty.Count(context, counts).Refusal);
+                Assert.Contains(counts, it => it.Tally.First.Year == today.Year && it.Visits > 0);
+            });
+        }
     }
 
     [Fact]

@@ -47,6 +47,16 @@ internal static class DemoWords
             "Planlegg noe, inviter et annet senter og publiser. Bytt til det senteret og bli med.",
             "Planlegg noko, inviter eit anna senter og publiser. Byt til det senteret og bli med.",
             "Plan it, invite another centre and publish. Switch to that centre and co-organise."];
+        public string TryVisits => words["Tell årets besøk", "Tel besøka i år", "Count the year’s visits"];
+        public string TryVisitsSteps => words[
+            "Åpne den nederste måneden, skriv hvor mange som var innom i dag, og lagre. Tallet kommer med i årets sum.",
+            "Opne den nedste månaden, skriv kor mange som var innom i dag, og lagre. Talet kjem med i summen for året.",
+            "Open the latest month, enter how many visited today and save. The figure is added to the year’s total."];
+        public string TryWeek => words["Del uka", "Del veka", "Share the week"];
+        public string TryWeekSteps => words[
+            "Se uka slik gjestene ser den. Trykk «Del» for å få den som tekst, eller «Skriv ut» for å henge den opp.",
+            "Sjå veka slik gjestene ser ho. Trykk «Del» for å få ho som tekst, eller «Skriv ut» for å hengje ho opp.",
+            "See the week as visitors do. Press ‘Share’ to get it as text, or ‘Print’ for a sheet to put up."];
         public string NoRealDetails => words[
             "Dette er et eksempel, og skjer ikke på ordentlig. Ikke skriv ekte navn, nummer eller noe om helsa di. De som prøver nettstedet, kan lese det.",
             "Dette er eit eksempel, og skjer ikkje på ordentleg. Ikkje skriv ekte namn, nummer eller noko om helsa di. Dei som prøver nettstaden, kan lese det.",
