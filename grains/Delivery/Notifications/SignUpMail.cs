@@ -131,6 +131,7 @@ internal static class SignUpMail
             "",
             .. DetailLines(type, schedule, registration, time, place, say),
             .. message is null ? [] : new[] { $"\n{OrganisersMessageHeading(say)}\n{message}" },
+            .. BringsNewCalendarAddress(type, registration) ? new[] { $"\n{NewCalendarAddressNotice(say)}" } : [],
             "",
             DoNotReplyNotice(canCancel, say),
             .. schedule.Telephone is { } telephone ? new[] { CallUsNotice(telephone, say) } : [],
@@ -160,6 +161,18 @@ internal static class SignUpMail
         var query = say.Language is "nn" or "en" ? $"?sprak={say.Language}" : "";
         return $"{site}/pamelding/{activity}/{code}{query}";
     }
+
+    /// <summary>A corrected e-mail address gets the new link in a confirmation.</summary>
+    private static bool BringsNewCalendarAddress(string type, RegistrationView registration) =>
+        type is NewLink or SignedUp or SignedUpAgain
+        && registration is { HasNewCalendarAddress: true, State: not RegistrationState.Cancelled };
+
+    private static string NewCalendarAddressNotice(PhraseSelector say) =>
+        say[
+            "Har du avtalen i kalenderen din? Den gamle kalenderadressen er stengt. Slett den, og hent den nye på siden din.",
+            "Har du avtala i kalenderen din? Den gamle kalenderadressa er stengd. Slett ho, og hent den nye på sida di.",
+            "If you have subscribed in your calendar, that address has been deactivated. Delete it, and get the new one from your page."
+        ];
 
     /// <summary>A reply goes to the operator, because a Reply-To would name the centre.</summary>
     private static string DoNotReplyNotice(bool canCancel, PhraseSelector say) =>

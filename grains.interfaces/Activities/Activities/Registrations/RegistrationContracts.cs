@@ -225,6 +225,10 @@ public sealed partial record RegistrationView(
     [Id(14)]
     public bool IsCallOverdue { get; init; }
 
+    /// <summary>True if an earlier calendar address has ended with the private links.</summary>
+    [Id(15)]
+    public bool HasNewCalendarAddress { get; init; }
+
     /// <summary>True if the person is erased, so that only an anonymous row is left.</summary>
     [Id(30)]
     public bool IsErased { get; init; }

@@ -21,6 +21,7 @@ internal static class RegistrationViews
                 DetailsUntil = activity.State.Retention.ErasureTimeOf(registration),
                 IsErased = activity.State.AreRegistrantsForgotten || registration.Cause == SeatCause.Erased,
                 IsAddedLate = registration.IsAddedLate,
+                HasNewCalendarAddress = registration.LinksReplacedAt is not null,
             };
 
         public RegistrationView ToView(RegistrationId id, Registrant? registrant = null) =>

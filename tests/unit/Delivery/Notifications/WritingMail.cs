@@ -235,6 +235,23 @@ public class WritingMail
         Assert.DoesNotContain("rus", text, StringComparison.OrdinalIgnoreCase);
     }
 
+    [Theory]
+    [InlineData("registration.new_link", RegistrationState.Registered, true)]
+    [InlineData("registration.signed_up", RegistrationState.Waitlisted, true)]
+    [InlineData("registration.new_link", RegistrationState.Cancelled, false)]
+    [InlineData("activity.tomorrow", RegistrationState.Registered, false)]
+    public void the_mail_with_a_replaced_link_says_that_the_calendar_address_has_ended(
+        string type,
+        RegistrationState state,
+        bool saysSo
+    )
+    {
+        var replaced = registration with { State = state, HasNewCalendarAddress = true };
+
+        Assert.Equal(saysSo, Of(type, replaced).Text.Contains("kalenderadressen er stengt", StringComparison.Ordinal));
+        Assert.DoesNotContain("kalenderadressen", Of(type).Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void a_mail_about_a_change_begins_with_an_open_offer()
     {

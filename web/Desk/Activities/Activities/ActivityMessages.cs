@@ -153,9 +153,9 @@ internal sealed class ActivityMessages : IDeskMessages
 
     public static DeskMessage LinkReplaced { get; } = new(
         "lenke-byttet",
-        "Lagret. Den gamle lenken til personen virker ikke mer. Får ikke personen e-post herfra, så gi hen en ny.",
-        "Lagra. Den gamle lenka til personen verkar ikkje meir. Får ikkje personen e-post herifrå, så gi hen ei ny.",
-        "Details saved. Their old link no longer works. If they do not receive our e-mails, give them a new link.");
+        "Lagret. Den gamle lenken og kalenderadressen til personen virker ikke mer. Får ikke personen e-post herfra, så si fra og gi hen en ny lenke. Der finner hen den nye kalenderadressen.",
+        "Lagra. Den gamle lenka og kalenderadressa til personen verkar ikkje meir. Får ikkje personen e-post herifrå, så sei frå og gi hen ei ny lenke. Der finn hen den nye kalenderadressa.",
+        "Details saved. Their old link and calendar address no longer work. If they do not receive our e-mails, tell them and give them a new link. It leads to the new calendar address.");
 
     public static DeskMessage MessageSent { get; } = new(
         "beskjed-sendt",
