@@ -124,6 +124,7 @@ internal sealed partial record Activity
                 }
             ),
             ScheduleLost lost => WithNextRevision(lost.At, ScheduleDoubts with { IsScheduleLost = true }),
+            DayLostWithOffering lost => WithNextRevision(lost.At, DoubtsAfter(lost)),
             ScheduleConfirmed confirmed => WithNextRevision(
                 confirmed.At,
                 ScheduleDoubts with

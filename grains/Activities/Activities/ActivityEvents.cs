@@ -57,6 +57,7 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(MentionAnswered), "activity.mention_answered")]
 [JsonDerivedType(typeof(ActivitySent), "activity.sent")]
 [JsonDerivedType(typeof(ActivityDoubted), "activity.doubted")]
+[JsonDerivedType(typeof(DayLostWithOffering), "activity.day_lost_with_offering")]
 internal abstract record ActivityEvent;
 
 /// <param name="Owner">The centre that proposed it.</param>
@@ -167,6 +168,9 @@ internal sealed record ClosingOverruled(OverruledClosing Closing, bool GoesOn, D
 
 /// <summary>A restore lost a change of time or place.</summary>
 internal sealed record ScheduleLost(DateTimeOffset At) : ActivityEvent;
+
+/// <summary>A restore has repeated the cancellation of a day, which returns with this date of the offering.</summary>
+internal sealed record DayLostWithOffering(DroppedDate Date, DateTimeOffset At) : ActivityEvent;
 
 /// <summary>An organiser entered time and place again.</summary>
 internal sealed record ScheduleConfirmed(DateTimeOffset At) : ActivityEvent;

@@ -153,7 +153,7 @@ internal static class RestoreStepWording
                 "Aktivitetar som er tekne av listene",
                 "Unlisted activities"
             ],
-            "days-closed" or "day-cancelled" or "time-cancelled" or "closing-applies" => say[
+            "days-closed" or "day-cancelled" or "time-cancelled" or "lost-with-offering" or "closing-applies" => say[
                 "Stengte og avlyste dager",
                 "Stengde og avlyste dagar",
                 "Closures and cancelled dates"

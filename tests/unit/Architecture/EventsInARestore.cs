@@ -9,7 +9,7 @@ public class EventsInARestore
     private const string RepeatedAsRemoval = """
         activity: changed organiser_declined organiser_withdrew reshaped seats_changed door_link_made
         activity: door_link_withdrawn member_answered network_removed private_link_replaced
-        activity: schedule_changed closing_overruled mention_answered organiser_uninvited
+        activity: schedule_changed closing_overruled mention_answered organiser_uninvited day_lost_with_offering
         calendar: followed stopped
         centre: closed
         consultation: network_removed response_abandoned verdict_given party_left lead_changed

@@ -17,6 +17,12 @@ internal sealed partial record Activity
             ? new ActivityChanged(facts, SeatRules, now)
             : Decision.AlreadySo;
 
+    /// <summary>Repeats that a day was cancelled with its offering's date, so that it returns with that.</summary>
+    public Decision<ActivityEvent> RepeatLossWithOffering(DroppedDate date, DateTimeOffset now) =>
+        IsPublic && !(ScheduleDoubts.CancelledWithOffering ?? []).Contains(date)
+            ? new DayLostWithOffering(date, now)
+            : Decision.AlreadySo;
+
     /// <summary>Stands in for a change of time or place, of which the log has only the activity's id.</summary>
     public Decision<ActivityEvent> MarkScheduleLost(DateTimeOffset now) =>
         IsPublic && Phase < ActivityPhase.Held && !ScheduleDoubts.IsScheduleLost
@@ -68,5 +74,11 @@ internal sealed partial record Activity
         var hasPlace =
             change is { To: ActivityShape.Digital } or { Place.Length: > 0 } or { Location.Centre: not null };
         return hasTime && hasPlace;
+    }
+
+    private ActivityDoubts DoubtsAfter(DayLostWithOffering lost)
+    {
+        var otherDays = (ScheduleDoubts.CancelledWithOffering ?? []).RemoveAll(it => it.Day == lost.Date.Day);
+        return ScheduleDoubts with { CancelledWithOffering = otherDays.Add(lost.Date) };
     }
 }

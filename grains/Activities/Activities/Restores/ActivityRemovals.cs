@@ -1,6 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Agendas;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Removals;
 
@@ -22,6 +23,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private const string PartnerRemoved = "partner-removed";
     private const string NetworkRemoved = "network-removed";
     private const string DayCancelled = "day-cancelled";
+    private const string LostWithOffering = "lost-with-offering";
     private const string CheckInLinkEnded = "door-link-ended";
     private const string RegistrationCancelled = "registration-cancelled";
 
@@ -58,6 +60,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             ),
             .. Removal.ForListChange(NetworkRemoved, NetworkIds(before.Facts), NetworkIds(after.Facts)),
             .. RemovalsForCancelledDays(before.Facts, after.Facts),
+            // After the cancellations, because repeating one makes it the staff's own.
+            .. Removal.RemovalsAndReversalsBetween(LossesWithOffering(before), LossesWithOffering(after)),
             .. Removal.ForFlagChange(Moved, wasInForce: false, HasChangedTimeOrPlace(transition)),
             .. Removal.ForListChange(ClosingApplies, OverruledClosingDayKeys(before), OverruledClosingDayKeys(after)),
             .. PartnerConsents.RemovalsBetween(before.Mentions, after.Mentions),
@@ -102,6 +106,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 context.Now
             ),
             DayCancelled => state.RepeatDayCancellation(ParseRemovedDay(removal), context.Now),
+            LostWithOffering => state.RepeatLossWithOffering(ParseLostDate(removal), context.Now),
             NetworkRemoved when NetworkIds(facts).Contains(removal.AffectedIdsOrDates) => Write(
                 facts with
                 {
@@ -170,6 +175,16 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
 
     private static DateOnly ParseRemovedDay(Removal removal) =>
         DateOnly.Parse(removal.AffectedIdsOrDates, CultureInfo.InvariantCulture);
+
+    private static IEnumerable<Removal> LossesWithOffering(Activity activity) =>
+        from date in activity.ScheduleDoubts.CancelledWithOffering ?? []
+        select new Removal(LostWithOffering, $"{date.Starts.ToUnixTimeSeconds()},{date.Ends.ToUnixTimeSeconds()}");
+
+    private static DroppedDate ParseLostDate(Removal removal)
+    {
+        var starts = removal.TimeInSubjectPart(0);
+        return new(Oslo.DayOf(starts), starts, Ends: removal.TimeInSubjectPart(1));
+    }
 
     private static IEnumerable<string> OverruledClosingDayKeys(Activity activity) =>
         activity.ScheduleDoubts.Overruled.Select(it => $"{it.Day:O}");

@@ -3,6 +3,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Deadlines;
 using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Offerings;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 using static NetworkBackend.Tests.Activities.Example;
@@ -143,6 +144,38 @@ public class FollowingAnOffering
         Assert.IsType<ScheduleLost>(Assert.Single(follower.Decide(evening)));
     }
 
+    [Fact]
+    public void a_cancellation_that_a_restore_repeats_ends_when_the_date_returns()
+    {
+        var restored = RepeatAfterRestore(evening, Decide(evening, Facts(tuesdays), Facts(Without(15))));
+
+        Assert.Equal(Cancelled, Describe(restored));
+        Assert.Equal("15 18-20", Describe(Follow(restored, Without(15), tuesdays)));
+    }
+
+    [Fact]
+    public void a_restore_remembers_which_day_of_a_course_was_cancelled_with_the_offering()
+    {
+        var course = WithSeat("15 18-20", "22 18-20", "29 18-20");
+
+        var restored = RepeatAfterRestore(course, Decide(course, Facts(tuesdays), Facts(Without(22))));
+
+        var lost = Assert.Single(restored.ScheduleDoubts.CancelledWithOffering ?? []);
+        Assert.Equal("15 18-20, 29 18-20", Describe(restored));
+        Assert.Equal(new DroppedDate(Day(22), At(22, 18), At(22, 20)), lost);
+        Assert.Empty(restored.RepeatLossWithOffering(lost, Noon).Events);
+    }
+
+    [Fact]
+    public void a_staff_cancellation_that_a_restore_repeats_does_not_end_when_the_date_returns()
+    {
+        var byStaff = evening.CancelDays(Editor(Sagatun), [Day(15)], StoredTextFactory.FromBody("Sykdom"), Noon);
+
+        var restored = RepeatAfterRestore(evening, byStaff);
+
+        Assert.Equal(Cancelled, Describe(Follow(restored, Without(15), tuesdays)));
+    }
+
     [Theory, InlineData("50 kr", false), InlineData("80 kr", true)]
     public void an_offering_that_becomes_public_notifies_only_of_a_real_rise(string price, bool notifies)
     {
@@ -246,6 +279,21 @@ public class FollowingAnOffering
 
     private static Activity Follow(Activity activity, WeeklyTimes before, WeeklyTimes after) =>
         activity.After(Decide(activity, Facts(before), Facts(after)));
+
+    /// <summary>The backup after the steps that a lost decision has logged.</summary>
+    private static Activity RepeatAfterRestore(Activity backup, Decision<ActivityEvent> lost)
+    {
+        ActivityRemovals removals = new();
+        RemovalContext context = new("activity/a:act-00000000", Noon);
+        var steps = removals.RemovalsIn(new(backup, lost.Events, backup.After(lost), Editor(Sagatun), Day(1)));
+        var restored = backup;
+        foreach (var step in steps.Select(it => Removal.Parse(it.ErasureLogKey)))
+        {
+            restored = restored.After(removals.DecideRepeatedRemoval(restored, step, context));
+        }
+
+        return restored;
+    }
 
     private static string Describe(Activity activity)
     {
