@@ -28,6 +28,7 @@ internal static partial class PostgresDialect
         ("{bool}", "boolean"),
         ("{time}", "timestamptz"),
         ("{bytes}", "bytea"),
+        ("{blanks}", "'\t\n\r '"),
     ];
 
     public static string TranslateScript(string script) =>

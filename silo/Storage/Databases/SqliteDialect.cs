@@ -16,6 +16,7 @@ internal static class SqliteDialect
         ("{bool}", "INTEGER"),
         ("{time}", "TEXT"),
         ("{bytes}", "BLOB"),
+        ("{blanks}", "'\t\n\r '"),
     ];
 
     public static string TranslateScript(string script) =>

@@ -70,26 +70,40 @@ internal sealed class SimilarUpdates(IReadModel readModel, UpdateLookup lookup) 
         );
 
     /// <summary>A copy often gets another title, so the same body is enough. The same byline is not.</summary>
-    private Task<List<UpdateId>> FindByText(
+    public async Task<IEnumerable<UpdateId>> FindByText(
         UpdateId update,
         OrganisationId owner,
         IEnumerable<string> hashes,
         CancellationToken cancellation
     )
     {
-        const string Query = $"""
-            SELECT DISTINCT u.id AS id FROM update_row u
-            JOIN content c ON c.stream = 'update/u:' || u.id AND NOT c.redacted AND c.title <> ''
-            JOIN content own ON own.stream = @p2 AND NOT own.redacted
-              AND (own.hash = c.hash OR (own.body <> '' AND rtrim(own.body, @p3) = rtrim(c.body, @p3)))
-            WHERE u.owner = @p0 AND u.id <> @p1 AND own.title <> ''
+        // The index content_body_length is used only if its expression and its condition are repeated literally.
+        const string Blanks = "'\t\n\r '";
+        const string SameBody = $"""
+            own.body <> '' AND length(rtrim(c.body, {Blanks})) = length(rtrim(own.body, {Blanks}))
+              AND rtrim(c.body, {Blanks}) = rtrim(own.body, {Blanks})
+            """;
+        object?[] parameters = [owner.Value, $"update/u:{update}"];
+        string[] own = [.. hashes];
+        var withHash = await QueryInChunks(SelectUpdatesSql("c.hash = own.hash"), own, ReadId, parameters, cancellation);
+        var withBody = await QueryInChunks(SelectUpdatesSql(SameBody), own, ReadId, parameters, cancellation);
+        return withHash.Union(withBody);
+    }
+
+    /// <summary>
+    /// The owner's other updates with a text <c>c</c> that matches the text <c>own</c>. The cross join and the subquery
+    /// keep a planner from beginning with all updates of the owner.
+    /// </summary>
+    private static string SelectUpdatesSql(string match) =>
+        $"""
+            SELECT substr(c.stream, 10) AS id FROM content own CROSS JOIN content c
+            WHERE {match}
+              AND c.stream LIKE 'update/u:%' AND c.title <> '' AND NOT c.redacted AND c.stream <> own.stream
+              AND (SELECT u.owner FROM update_row u WHERE u.id = substr(c.stream, 10)) = @p0
+              AND own.stream = @p1 AND NOT own.redacted AND own.title <> ''
               AND own.body NOT LIKE '{Attachments.Pattern}' AND own.body NOT LIKE '{GalleryTexts.Pattern}'
               AND own.hash IN
             """;
-        const string Blanks = " \t\r\n";
-        object?[] parameters = [owner.Value, update.Value, $"update/u:{update}", Blanks];
-        return QueryInChunks(Query, hashes, ReadId, parameters, cancellation);
-    }
 
     private async Task<List<UpdateId>> FindByPhoto(
         UpdateId update,
