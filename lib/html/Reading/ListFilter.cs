@@ -34,6 +34,7 @@ internal sealed partial class ListFilter(string source)
                 WriteItemsAsLines(dates, read);
             }
 
+            var paragraphs = block is ListBlock { IsOrdered: true } above ? DetachTrailingParagraphs(above) : null;
             if (block is ListBlock list && !IsUnambiguousList(list))
             {
                 WriteItemsAsLines(list, read);
@@ -41,6 +42,11 @@ internal sealed partial class ListFilter(string source)
             else
             {
                 read.Add(block);
+            }
+
+            if (paragraphs is not null)
+            {
+                WriteItemsAsLines(paragraphs, read);
             }
         }
 
@@ -78,16 +84,43 @@ internal sealed partial class ListFilter(string source)
             return null;
         }
 
-        ListBlock dates = new(list.Parser!) { Span = list.Span, IsLoose = HasBlankLineWithin(dated) };
-        foreach (var item in dated)
+        list.OrderedStart = "1";
+        return Detach(list, dated);
+    }
+
+    /// <summary>
+    /// Markdown joins a paragraph such as <c>3. etasje</c> to the numbered list above it. A blank line ends a list that
+    /// has none between its items, if the numbers after it are followed by lower case, as ordinal numbers are.
+    /// </summary>
+    /// <returns>Those paragraphs; null for none.</returns>
+    private ListBlock? DetachTrailingParagraphs(ListBlock list)
+    {
+        var items = list.OfType<ListItemBlock>().ToArray();
+        var listed = items.TakeWhile((item, index) => index == 0 || !FollowsBlankLine(item)).ToArray();
+        var rest = items[listed.Length..];
+        var areOrdinals = rest.Length > 0 && rest.All(it => OrdinalPattern().IsMatch(source, it.Span.Start));
+        return areOrdinals && IsNumberedList(listed) && !HasBlankLineWithin(listed) ? Detach(list, rest) : null;
+    }
+
+    /// <summary>Moves some items of a list, but not all, to a new one.</summary>
+    private ListBlock Detach(ListBlock list, ListItemBlock[] items)
+    {
+        ListBlock detached = new(list.Parser!) { Span = list.Span, IsLoose = HasBlankLineWithin(items) };
+        foreach (var item in items)
         {
             list.Remove(item);
-            dates.Add(item);
+            detached.Add(item);
         }
 
-        list.OrderedStart = "1";
-        list.IsLoose = HasBlankLineWithin(rest);
-        return dates;
+        list.IsLoose = HasBlankLineWithin([.. list.OfType<ListItemBlock>()]);
+        return detached;
+    }
+
+    private bool FollowsBlankLine(ListItemBlock item)
+    {
+        var before = source.AsSpan(0, item.Span.Start);
+        var gap = before[before.TrimEnd(" \t\r\n>").Length..];
+        return BlankLinePattern().IsMatch(gap);
     }
 
     private bool HasBlankLineWithin(ListItemBlock[] items)
@@ -174,6 +207,9 @@ internal sealed partial class ListFilter(string source)
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex DatePattern();
+
+    [GeneratedRegex(@"\G[0-9]+\.[ \t]+\p{Ll}")]
+    private static partial Regex OrdinalPattern();
 
     [GeneratedRegex(@"\n[ \t\r>]*\n")]
     private static partial Regex BlankLinePattern();

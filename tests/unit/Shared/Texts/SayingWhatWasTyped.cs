@@ -64,6 +64,20 @@ public class SayingWhatWasTyped
         Shows(typed, html);
 
     [Theory]
+    [InlineData("3. etasje har heis.", "<p>3. etasje har heis.</p>")]
+    [InlineData("5. etasje har heis.\n\nVel møtt", "<p>5. etasje har heis.</p><p>Vel møtt</p>")]
+    [InlineData("18. september: tur\n2. oktober: kafé", "<p>18. september: tur<br>2. oktober: kafé</p>")]
+    public void a_paragraph_that_begins_with_an_ordinal_number_ends_the_list_above(string typed, string html) =>
+        Shows($"1. Kaffe\n2. Te\n\n{typed}", $"<ol><li>Kaffe</li><li>Te</li></ol>{html}");
+
+    [Theory]
+    [InlineData("1. Kaffe\n2. Te\n\n3. Saft")]
+    [InlineData("1. kaffe\n2. te\n3. saft")]
+    [InlineData("1. kaffe\n\n2. te\n\n3. saft")]
+    public void an_item_stays_in_its_list_unless_both_spacing_and_case_set_it_apart(string typed) =>
+        Assert.EndsWith("</ol>", HtmlSanitizer.RenderMarkdown(typed).TrimEnd(), StringComparison.Ordinal);
+
+    [Theory]
     [InlineData("Vi trenger:\n•\tro\n•\u00A0tid", "<p>Vi trenger:</p><ul><li>ro</li><li>tid</li></ul>")]
     [InlineData(
         "•\tEn\no\tTo\n§\tTre\n•\tFire",
