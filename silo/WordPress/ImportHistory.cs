@@ -56,6 +56,17 @@ internal sealed class ImportHistory(
         return match.MatchedCopy?.Id;
     }
 
+    /// <summary>Null if there is no such update. The post's categories may name another centre by now, or none.</summary>
+    public async Task<OrganisationId?> FindOwner(UpdateId update, CancellationToken cancellation)
+    {
+        var owners = await readModel.Query(
+            $"SELECT owner FROM update_row WHERE id = {update.Value}",
+            row => new OrganisationId(row.Text("owner")),
+            cancellation
+        );
+        return owners.IsEmpty ? null : owners[0];
+    }
+
     /// <summary>True if a path is that of an update whose link to its original, or whole text, is erased.</summary>
     public async Task<bool> IsLinkErased(string path, CancellationToken cancellation)
     {

@@ -142,8 +142,16 @@ internal sealed class PostImporter(
     }
 
     /// <summary>Withdraws the update of a post that is no longer public. True if this import has done so.</summary>
-    public async Task<bool> Withdraw(ImportedText post, CancellationToken cancellation) =>
-        await grains.Update(await FindUpdateId(post, cancellation)).WithdrawPrivatePost(cancellation);
+    public async Task<bool> Withdraw(ImportedText post, CancellationToken cancellation)
+    {
+        var id = await FindUpdateId(post, cancellation);
+        if (await history.FindOwner(id, cancellation) is not { } owner)
+        {
+            return false;
+        }
+
+        return await grains.NewsImport(owner).WithdrawExportedPost(id, cancellation);
+    }
 
     /// <summary>Returns where a post is published here; null if it is not there.</summary>
     public async Task<string?> FindPublishedPath(ImportedText post, CancellationToken cancellation)

@@ -53,6 +53,13 @@ public interface INewsImportGrain : IGrainWithStringKey
     Task<UpdateId> ReconcileExportedPost(OriginalPost post, CancellationToken cancellation);
 
     /// <summary>
+    /// Withdraws the update of a post that a WordPress export marks as not public, unless staff wrote it. Idempotent.
+    /// </summary>
+    /// <returns>True if this call has withdrawn it.</returns>
+    [Alias("withdraw-exported-post")]
+    Task<bool> WithdrawExportedPost(UpdateId update, CancellationToken cancellation);
+
+    /// <summary>
     /// Merges imported updates into updates that the centre has since published itself with the same content.
     /// </summary>
     [Alias("look-for-twins")]

@@ -110,7 +110,10 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
                 " – ",
                 step.SubjectParts.Distinct().Select(it => FormatDay(it, say))
             ),
-            "delayed" or "time-cancelled" or "lost-with-offering" => MailDates.FormatTime(step.TimeInSubjectPart(0), say),
+            "delayed" or "time-cancelled" or "lost-with-offering" => MailDates.FormatTime(
+                step.TimeInSubjectPart(0),
+                say
+            ),
             _ when EditedOut.From(step) is { } edit => RestoreWording.FieldName(edit.Key, say),
             "words-removed" => RestoreWording.FieldName(step.AffectedIdsOrDates, say),
             _ => null,

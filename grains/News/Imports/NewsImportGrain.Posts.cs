@@ -92,6 +92,9 @@ internal sealed partial class NewsImportGrain
         return (await posts.CopiesByDerivedId(Centre, post.Update, cancellation)).LastOrDefault()?.Id ?? post.Update;
     }
 
+    public Task<bool> WithdrawExportedPost(UpdateId update, CancellationToken cancellation) =>
+        GrainFactory.Update(update).WithdrawPrivatePost(cancellation);
+
     private static OriginalPost OriginalPostOf(UpdateId update, UpdateContent content) =>
         new(update, content.OriginalUrl, content.Texts.FirstOrDefault()?.Title ?? "", content.OriginalDate)
         {

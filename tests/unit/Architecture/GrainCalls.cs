@@ -1,7 +1,9 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using NetworkBackend.Centres;
+using NetworkBackend.Imports;
 using NetworkBackend.OpeningHours;
+using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Tests.Architecture;
@@ -58,6 +60,17 @@ public class GrainCalls
         Assert.True(ComesTo(typeof(CentreGrain), settle));
         Assert.False(ComesTo(typeof(CentreGrain), follow));
         Assert.Contains(follow, CallsOf(typeof(CentreGrain)));
+    }
+
+    /// <summary>The import grain handles one post at a time, so no withdrawal lands in the middle of an import.</summary>
+    [Theory]
+    [InlineData(nameof(IUpdateMirroring.WithdrawRemovedPost)), InlineData(nameof(IUpdateMirroring.WithdrawPrivatePost))]
+    public void a_websites_removal_passes_the_import_grain(string removal)
+    {
+        MethodBase call = typeof(IUpdateMirroring).GetMethod(removal)!;
+
+        Assert.Contains(call, CallsOf(typeof(NewsImportGrain)));
+        Assert.False(ComesTo(typeof(NewsImportGrain), call));
     }
 
     private static bool IsCallTo(Type grain, MethodBase method) =>

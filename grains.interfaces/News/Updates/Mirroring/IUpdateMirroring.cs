@@ -60,8 +60,8 @@ public interface IUpdateMirroring : IGrainWithStringKey
     Task HideIfCutInWordPressExport(UpdateContent post, bool knowsPictures, CancellationToken cancellation);
 
     /// <summary>
-    /// Withdraws an update whose post an export marks as not public, unless staff wrote it here. Only the import calls
-    /// it. Idempotent.
+    /// Withdraws an update whose post an export marks as not public, unless staff wrote it here. Only the owner's
+    /// import grain calls it. Idempotent.
     /// </summary>
     /// <returns>True if this call has withdrawn it.</returns>
     [Alias("withdraw-private-post")]

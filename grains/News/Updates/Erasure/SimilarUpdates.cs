@@ -85,7 +85,13 @@ internal sealed class SimilarUpdates(IReadModel readModel, UpdateLookup lookup) 
             """;
         object?[] parameters = [owner.Value, $"update/u:{update}"];
         string[] own = [.. hashes];
-        var withHash = await QueryInChunks(SelectUpdatesSql("c.hash = own.hash"), own, ReadId, parameters, cancellation);
+        var withHash = await QueryInChunks(
+            SelectUpdatesSql("c.hash = own.hash"),
+            own,
+            ReadId,
+            parameters,
+            cancellation
+        );
         var withBody = await QueryInChunks(SelectUpdatesSql(SameBody), own, ReadId, parameters, cancellation);
         return withHash.Union(withBody);
     }
