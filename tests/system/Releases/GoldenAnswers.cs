@@ -37,6 +37,8 @@ internal static partial class GoldenAnswers
         "/v1/updates?limit=20",
         "/v1/changes?limit=100", "/v1/changes?types=update.withdrawn,update.redacted", "/v1/keys", "/v1/audit?limit=100", "/v1/consultations",
         "/v1/activities?limit=100", "/v1/pages", "/v1/offerings?limit=100", "/v1/help-words", "/v1/responses", "/v1/tags",
+        $"/v1/external-offerings/{GoldenStory.SendingCentre}", $"/v1/external-activities/{GoldenStory.SendingCentre}",
+        $"/v1/centres/{GoldenStory.SendingCentre}/visits",
     ];
 
     private static readonly JsonSerializerOptions readable = new()

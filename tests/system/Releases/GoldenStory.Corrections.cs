@@ -293,17 +293,17 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Put, rolePath, new { role = "reader" });
     }
 
-    private async Task<Visitor> SignInAtDesk(string name, string role)
+    private async Task<Visitor> SignInAtDesk(string name, string role, string centre = "kbt")
     {
         var person = await SendAndReadId(HttpMethod.Post, "/v1/persons", new { name });
-        await Send(HttpMethod.Put, $"/v1/centres/kbt/staff/{person}", new { role });
+        await Send(HttpMethod.Put, $"/v1/centres/{centre}/staff/{person}", new { role });
         using var link = await Send(
             HttpMethod.Post,
             "/v1/keys",
             new
             {
                 label = "Innlogging",
-                organisation = "kbt",
+                organisation = centre,
                 role,
                 person,
                 purpose = "sign-in-link",

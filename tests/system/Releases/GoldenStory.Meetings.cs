@@ -205,10 +205,10 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"/v1/keys/{key}/rotate", new { overlapHours = 1 });
     }
 
-    private async Task<(string Id, string Key)> CreatePersonWithKey(string name, string centre)
+    private async Task<(string Id, string Key)> CreatePersonWithKey(string name, string centre, string role = "editor")
     {
         var person = await SendAndReadId(HttpMethod.Post, "/v1/persons", new { name });
-        await Send(HttpMethod.Put, $"/v1/centres/{centre}/staff/{person}", new { role = "editor" });
+        await Send(HttpMethod.Put, $"/v1/centres/{centre}/staff/{person}", new { role });
         using var issued = await Send(
             HttpMethod.Post,
             "/v1/keys",
@@ -216,7 +216,7 @@ internal sealed partial class GoldenStory
             {
                 label = "Egen",
                 organisation = centre,
-                role = "editor",
+                role,
                 person,
             }
         );

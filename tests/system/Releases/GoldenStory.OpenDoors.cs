@@ -84,4 +84,10 @@ internal sealed partial class GoldenStory
             "If-None-Match"
         );
     }
+
+    private async Task RecordClosedDay()
+    {
+        var closing = new { date = "2099-10-05", reason = "Personalmøte" };
+        await Send(HttpMethod.Post, "/v1/centres/havang/hours/close", closing);
+    }
 }

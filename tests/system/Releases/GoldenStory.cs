@@ -69,6 +69,10 @@ internal sealed partial class GoldenStory(HttpClient by)
         await RecordLateParticipantAndNewsFromMinutes();
         await RecordFeedbackOnADraft();
         await RecordRequestedData();
+        await RecordClosedDay();
+        await RecordSentProgramme();
+        await RecordFollowedCalendar();
+        await RecordHeldReport();
     }
 
     private async Task RecordProfiles()

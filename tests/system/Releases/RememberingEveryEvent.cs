@@ -25,8 +25,8 @@ public class RememberingEveryEvent
     /// <summary>
     /// No program can cause these: days that differed are forgotten a month later, and only an upgrade converts
     /// repeats and responses. Only a restore loses a schedule, and only the desk closes a registration. Sign-in
-    /// addresses need a mail server, and a reminder to read takes days. Only a refused report asks for a review. Only
-    /// the desk follows a calendar. Each release has an example (<see cref="Text"/>).
+    /// addresses need a mail server, and a reminder to read takes days. The story's centre goes on following its
+    /// calendar. Each release has an example (<see cref="Text"/>).
     /// </summary>
     private static readonly string[] ofALaterDay =
     [
@@ -36,12 +36,8 @@ public class RememberingEveryEvent
         "activity.schedule_lost",
         "activity.schedule_confirmed",
         "activity.registration_closed",
-        "activity.review_requested",
-        "calendar.followed",
         "calendar.stopped",
-        "calendar.item_linked",
         "calendar.item_released",
-        "calendar.entries_declined",
         "consultation.readers_reminded",
         "consultation.response_converted",
         "person.sign_in_address_confirmed",
@@ -72,18 +68,24 @@ public class RememberingEveryEvent
     /// </summary>
     [Theory, MemberData(nameof(Versions))]
     public async Task events_stored_by_a_release_lose_no_field_in_a_round_trip(string version) =>
-        Assert.Empty(
-            (await Events(new(version)))
-                .SelectMany(stored =>
-                    Differences.Of(
-                        stored.Type,
-                        JsonNode.Parse(stored.Payload),
-                        JsonNode.Parse(ReadAndWritten(stored.Type, stored.Payload)),
-                        ["textsHash", .. RetiredFields]
-                    )
+        Assert.Empty(LostFields(await Events(new(version))));
+
+    /// <summary>Finds an example that cannot be read when its type is added, and not on the day of the release.</summary>
+    [Fact]
+    public void the_current_versions_examples_lose_no_field_in_a_round_trip() =>
+        Assert.Empty(LostFields(Known.Select(type => (type, Sample(type)))));
+
+    private static IEnumerable<string> LostFields(IEnumerable<(string Type, string Payload)> events) =>
+        events
+            .SelectMany(stored =>
+                Differences.Of(
+                    stored.Type,
+                    JsonNode.Parse(stored.Payload),
+                    JsonNode.Parse(ReadAndWritten(stored.Type, stored.Payload)),
+                    ["textsHash", .. RetiredFields]
                 )
-                .Distinct()
-        );
+            )
+            .Distinct();
 
     private static string ReadAndWritten(string type, string payload)
     {
