@@ -5,6 +5,9 @@ type Image = { url: string; alt: string; content: Blob };
 export type Post = { id: string; title: string; body: string; url: string; date: string; image?: Image };
 
 export async function mirror(client: NetworkClient, owner: string, posts: Post[]) {
+  // An empty list is more often a fault in your website than a website without posts.
+  if (posts.length === 0) throw new Error("There is nothing to send, so nothing was withdrawn.");
+
   const failures: string[] = [];
   const report = (id: string) => (error: unknown) => failures.push(`Post ${id}: ${error}`);
 

@@ -95,6 +95,10 @@ public class ConnectingAWebsite(Sandbox sandbox)
         await driver(key).Mirror(owner, moved[1..]);
         Assert.Equal(["Sak 2"], await Titles());
 
+        // The website fails, and gives no posts.
+        await Assert.ThrowsAnyAsync<Exception>(() => driver(key).Mirror(owner, []));
+        Assert.Equal(["Sak 2"], await Titles());
+
         async Task<List<string?>> Titles() =>
             await client.Feeds.NewsAsync($"centres/{owner}").Select(it => (string?)it.Title).ToListAsync();
 

@@ -11,6 +11,12 @@ internal static class NightlyMirror
 {
     public static async Task Mirror(NetworkClient client, string owner, Post[] posts)
     {
+        // An empty list is more often a fault in your website than a website without posts.
+        if (posts.Length == 0)
+        {
+            throw new InvalidOperationException("There is nothing to send, so nothing was withdrawn.");
+        }
+
         List<string> failures = [];
 
         // Deletions come first, because somebody may have asked for them.
