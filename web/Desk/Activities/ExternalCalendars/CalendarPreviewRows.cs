@@ -1,5 +1,6 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.ExternalCalendars;
+using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.Offerings.Previews;
@@ -74,7 +75,7 @@ internal sealed class CalendarPreviewRows(DeskContext at)
         yield return row.HasNamesake ? Words.CalendarNamesakeStays : null;
         yield return row.MayRevealPlace ? Words.CalendarPlaceMayReveal : null;
         yield return row.NeedsOwnForm ? Words.ChangeOnItsOwnPage : null;
-        yield return row is { HasSignUps: true, SignUps: 0 } ? Words.SomeDatesHaveSignUps : null;
+        yield return row is { HasSignUps: true, SignUps: 0 } ? Words.DatesWithSignUpFollow : null;
     }
 
     private PreviewChange DescribeChange(ProgrammeField field, CalendarFacts before, CalendarFacts after)

@@ -84,10 +84,6 @@ internal static class ExternalCalendarWords
             "Kalenderen har en endring som du må gjøre på aktivitetens egen side.",
             "Kalenderen har ei endring som du må gjere på sida til aktiviteten.",
             "The calendar has a change that you need to make on the activity’s own page."];
-        public string SomeDatesHaveSignUps => words[
-            "Noen har meldt seg på enkeltdatoer. De får ikke beskjed om dette.",
-            "Nokon har meldt seg på enkeltdatoar. Dei får ikkje beskjed om dette.",
-            "People have signed up for individual dates. They will not be notified of this."];
         public string WhileCalendarFails => words[
             "Vi prøver igjen hver halvtime. Etter et døgn står det «Ring før du kommer» på alt som følger kalenderen.",
             "Vi prøver att kvar halvtime. Etter eit døgn står det «Ring før du kjem» på alt som følgjer kalenderen.",

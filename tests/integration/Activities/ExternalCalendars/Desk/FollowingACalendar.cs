@@ -151,6 +151,32 @@ public sealed class FollowingACalendar(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact, Trait("Size", "rest")]
+    public async Task moving_a_group_with_seats_says_that_participants_are_notified()
+    {
+        await _desk.FollowAll(Walk.Weekly());
+        var date = ExampleItems.Activity(
+            _desk.Centre,
+            $"{Monday:O}T11:00",
+            $"{Monday:O}T12:00",
+            "Fjellvandring",
+            kind: "gathering",
+            seats: 10,
+            place: "Hamar",
+            offering: await _desk.FindItem("Turgruppe")
+        );
+        var created = await gateway.Operator.Post("/v1/activities", date).IsStatus(201);
+        var path = $"/v1/activities/{created.Text("id")}";
+        await gateway.Operator.Post($"{path}/confirm", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{path}/registrations", new { name = "Liv Prøve" }).IsStatus(201);
+
+        await _desk.Change((Walk with { Hour = 14 }).Weekly());
+
+        _desk.Staff.Shows("de påmeldte skal få beskjed");
+        _desk.Staff.ShowsNo("Ingen får e-post");
+    }
+
+    [Fact, Trait("Size", "rest")]
     public async Task a_private_entry_with_sign_ups_waits_for_staff()
     {
         await _desk.FollowAll(Quiz);

@@ -266,6 +266,46 @@ public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLife
         Assert.Equal(notices + 1, await _desk.CountNotices(registration));
     }
 
+    [Theory]
+    [InlineData("Tur;tirsdag 12-14\nMiddag;onsdag 15-17;;40")]
+    [InlineData("Middag;onsdag 15-17;;40")]
+    public async Task moving_or_ending_a_group_with_seats_says_that_participants_are_notified(string rows)
+    {
+        var walk = (await _desk.Group("Tur")).Text("id");
+        var date = await _desk.OpenActivity(
+            ExampleItems.Activity(
+                _desk.Centre,
+                $"{Day(1)}T11:00",
+                $"{Day(1)}T13:00",
+                "Fjellvandring",
+                kind: "gathering",
+                seats: 10,
+                place: Address,
+                offering: walk
+            )
+        );
+        await _desk.SignUp(date);
+
+        await _desk.Paste($"{Headings}{rows}");
+
+        _desk.Editor.Shows("Disse får beskjed");
+        _desk.Editor.ShowsNo("Ingen får e-post");
+    }
+
+    [Fact]
+    public async Task a_higher_price_says_that_participants_are_notified()
+    {
+        var course = await _desk.OpenActivity(
+            ExampleItems.Activity(_desk.Centre, $"{Day(3)}T18:00", $"{Day(3)}T20:00", seats: 10, place: Address)
+        );
+        await _desk.SignUp(course);
+
+        await _desk.Paste($"{Headings}Kurs;{Day(3)} 18-20;;200");
+
+        _desk.Editor.Shows("Én påmeldt må få beskjed");
+        _desk.Editor.ShowsNo("De får ikke beskjed");
+    }
+
     [Fact]
     public async Task a_colleagues_change_shows_the_preview_again_with_its_ticks()
     {

@@ -66,6 +66,7 @@ internal sealed class ListLines(
         PreviewRow row = new(PreviewSection.Missing, group.Id.Value, _summaries.TitleOf(group))
         {
             Summary = _summaries.DescribeTimes(WeeklySlots.Latest(group.Facts.Times)),
+            HasUncountedSignUps = cancelsSeats,
             Remarks = cancelsSeats ? [Words.DatesWithSignUpFollow] : [],
         };
         return new(row, entry with { Ticked = [ProgrammeField.State] });
@@ -182,6 +183,7 @@ internal sealed class ListLines(
         ImmutableArray<ProgrammeField> fields = [.. differences.Select(it => it.Field)];
         var needsThought = NeedsThought(match, differences[0]);
         var movesPeople = fields.Any(it => it is ProgrammeField.Times or ProgrammeField.Place or ProgrammeField.Format);
+        var notifies = movesPeople || (fields.Contains(ProgrammeField.Price) && RaisesPriceOfActivity(match, entry));
         var changesPriceOrPlace = fields.Any(it => it is ProgrammeField.Price or ProgrammeField.Place);
         var signUps = match.Activity?.Pools.Sum(it => it.Taken + it.Offered + it.Waiting) ?? 0;
         string?[] reasons =
@@ -189,7 +191,7 @@ internal sealed class ListLines(
             differences.Any(it => !it.IsNew) ? Words.ChangedSinceLastList : null,
             fields.Contains(ProgrammeField.Place) && WithholdsAddress(match) ? Words.AddressStaysWithheld : null,
             hasSignUps && match.Group is not null ? Words.DatesWithSignUpFollow : null,
-            hasSignUps && match.Activity is not null && !movesPeople ? Words.PeopleHaveSignedUp : null,
+            hasSignUps && match.Activity is not null && !notifies ? Words.PeopleHaveSignedUp : null,
             changesPriceOrPlace && match.HasDisagreeingRows ? Words.RowsDisagree : null,
             match.MayBeIncomplete ? Words.NamesakeHasQuestion : null,
         ];
@@ -198,7 +200,8 @@ internal sealed class ListLines(
         {
             Changes = [.. fields.SelectMany(field => _summaries.DescribeChange(match, entry, field)).Distinct()],
             IsTicked = !needsThought && !hasSignUps && !match.MayBeIncomplete,
-            SignUps = movesPeople && hasSignUps ? signUps : 0,
+            SignUps = notifies && hasSignUps ? signUps : 0,
+            HasUncountedSignUps = hasSignUps && match.Group is not null,
             Remarks = [.. _summaries.DescribeState(match), .. reasons.OfType<string>(), .. RemarksOn(match)],
             UnknownPlace = fields.Contains(ProgrammeField.Place) ? FindUnknownPlace(match) : null,
         };
@@ -216,6 +219,9 @@ internal sealed class ListLines(
             ProgrammeField.Price => match.HasDisagreeingRows,
             _ => false,
         };
+
+    private static bool RaisesPriceOfActivity(ListMatch match, ListEntry entry) =>
+        PriceComparison.IsHigher(match.Activity?.Profile.Price, entry.Activity?.Price);
 
     private static bool WithholdsAddress(ListMatch match) =>
         match.Group?.Facts.Place is { Town: not null, Address: null };

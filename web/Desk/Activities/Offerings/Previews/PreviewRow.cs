@@ -37,7 +37,7 @@ public sealed record PreviewRow(PreviewSection Section, string Id, string Title)
     /// <summary>The number of participants who have to be notified if it is ticked.</summary>
     public int SignUps { get; init; }
 
-    /// <summary>True for a group with sign-ups for single dates, whom a tick does not notify.</summary>
+    /// <summary>True for a group with sign-ups for single dates, whom a tick can notify.</summary>
     public bool HasUncountedSignUps { get; init; }
 
     public string? Question { get; init; }

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Agendas;
 
 /// <summary>Compares prices as staff write them, such as "150 kr, 50 kr for medlemmer". Pure.</summary>
-internal static partial class PriceComparison
+public static partial class PriceComparison
 {
     private const string Number = @"(?<kroner>[0-9]{1,3}[\s.,][0-9]{3}|[0-9]{1,6})([.,][0-9]{2})?(?![0-9])";
 
