@@ -15,7 +15,7 @@ public sealed record ExternalOffering(IReadOnlyList<UpdateText> Texts) : ApiObje
     public string? Venue { get; init; }
     public string? Address { get; init; }
 
-    /// <summary>True to publish the address although the offering has withheld its own.</summary>
+    /// <summary>True to publish the place although the offering has withheld its address.</summary>
     public bool? RevealAddress { get; init; }
 
     public string? Price { get; init; }

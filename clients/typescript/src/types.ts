@@ -252,7 +252,7 @@ export interface ExternalOffering {
   town?: string;
   venue?: string;
   address?: string;
-  /** True to publish the address although the offering has withheld its own. */
+  /** True to publish the place although the offering has withheld its address. */
   revealAddress?: boolean;
   location?: ItemLocation;
   facilities?: ("step-free" | "toilet" | "hearing-loop" | "quiet-room")[];

@@ -74,7 +74,7 @@ internal sealed record ExternalOfferingRequest
     [StringLength(OfferingPlaceLimits.Address)]
     public string? Address { get; init; }
 
-    /// <summary>True to publish <c>address</c> although the offering has withheld its address so far.</summary>
+    /// <summary>True to publish the place although the offering has withheld its address so far.</summary>
     public bool RevealAddress { get; init; }
 
     /// <summary>Whether it is in a centre's house.</summary>
@@ -194,5 +194,9 @@ internal sealed record ExternalOfferingRequest
     private WantedPlace? ToPlace() =>
         (Town ?? Venue ?? Address) is null && Location is null
             ? null
-            : new WantedPlace(Town, Venue, Address, Location?.ToLocation()) { KeepsOmitted = true };
+            : new WantedPlace(Town, Venue, Address, Location?.ToLocation())
+            {
+                KeepsOmitted = true,
+                IsUnreviewed = true,
+            };
 }

@@ -44,7 +44,8 @@ internal static class ExternalProgrammeApiRules
 
             Send `town` with any `venue`, `address` or `location`. A new town removes a venue or an address that you omit.
             If the offering withholds its address, yours is not published unless you add `revealAddress: true`, and
-            `waiting` has `place` once.
+            `waiting` has `place` once. The same holds for a `venue` if it has none,
+            and for a centre's house in `location`.
 
             A date with seats is an activity of its own. It moves, ends and returns with the offering, and its
             participants are notified.

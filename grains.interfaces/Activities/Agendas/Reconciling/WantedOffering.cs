@@ -110,4 +110,11 @@ public sealed partial record WantedPlace(string? Town, string? Venue, string? Ad
     /// <summary>True if a venue or an address that is null keeps the stored one, as long as the town is the same.</summary>
     [Id(0)]
     public bool KeepsOmitted { get; init; }
+
+    /// <summary>
+    /// True if no person reads it first. It then gives no first venue or house to an offering that withholds its
+    /// address, because those say where it meets too.
+    /// </summary>
+    [Id(1)]
+    public bool IsUnreviewed { get; init; }
 }

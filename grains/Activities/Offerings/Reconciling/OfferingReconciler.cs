@@ -102,7 +102,7 @@ internal sealed class OfferingReconciler(
     /// <summary>Which of the differences are applied, and which wait for staff.</summary>
     public Outcome<ReconciliationPlan> Plan(OfferingFacts stored, bool hasSignUps) =>
         Compare(stored, hasSignUps)
-            .Select(it => ReportWithheldAddress(ReconciliationPlan.Of(reconciliation, it, ChangedBySender), stored));
+            .Select(it => ReportWithheldPlace(ReconciliationPlan.Of(reconciliation, it, ChangedBySender), stored));
 
     /// <summary>The facts after a plan; null if it changes none.</summary>
     public SentFacts? ToChangedFacts(OfferingFacts stored, ReconciliationPlan plan)
@@ -158,11 +158,11 @@ internal sealed class OfferingReconciler(
             prepared is null ? Decision.AlreadySo : offering.With(earlier).ChangeSingleDate(by, prepared, now);
     }
 
-    /// <summary>Tells a program, once for each change of its place, that its address is not published.</summary>
-    private ReconciliationPlan ReportWithheldAddress(ReconciliationPlan plan, OfferingFacts stored)
+    /// <summary>Tells a program, once for each change of its place, that a part of it is not published.</summary>
+    private ReconciliationPlan ReportWithheldPlace(ReconciliationPlan plan, OfferingFacts stored)
     {
-        var hasNewAddress = wanted.Place?.Address is { Length: > 0 } && plan.Settled.Contains(ProgrammeField.Place);
-        var isWithheld = hasNewAddress && WantedOfferingFields.WithholdsAddress(stored.Place, wanted);
+        var hasNewPlace = plan.Settled.Contains(ProgrammeField.Place);
+        var isWithheld = hasNewPlace && WantedOfferingFields.WithholdsPartOfPlace(stored.Place, wanted);
         return isWithheld && reconciliation.Sender == ProgrammeSender.Program
             ? plan with
             {

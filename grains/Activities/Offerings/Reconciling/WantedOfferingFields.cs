@@ -83,9 +83,26 @@ internal static class WantedOfferingFields
         ),
     ];
 
+    /// <summary>True if the offering withholds its address, and so a part of the wanted place.</summary>
+    public static bool WithholdsPartOfPlace(OfferingPlace stored, WantedOffering wanted)
+    {
+        var withholdsAddress = wanted.Place?.Address is { Length: > 0 } && WithholdsAddress(stored, wanted);
+        return withholdsAddress || WithholdsVenue(stored, wanted) || WithholdsHouse(stored, wanted);
+    }
+
     /// <summary>True if people get the stored address on contact, and the sender has not asked to change that.</summary>
-    public static bool WithholdsAddress(OfferingPlace stored, WantedOffering wanted) =>
+    private static bool WithholdsAddress(OfferingPlace stored, WantedOffering wanted) =>
         stored is { Town: not null, Address: null } && !wanted.RevealsAddress;
+
+    private static bool WithholdsVenue(OfferingPlace stored, WantedOffering wanted) =>
+        wanted.Place is { IsUnreviewed: true, Venue.Length: > 0 }
+        && stored.Venue is null
+        && WithholdsAddress(stored, wanted);
+
+    private static bool WithholdsHouse(OfferingPlace stored, WantedOffering wanted) =>
+        wanted.Place is { IsUnreviewed: true, Location.Kind: LocationKind.House }
+        && wanted.Place.Location != stored.Location
+        && WithholdsAddress(stored, wanted);
 
     /// <summary>The first text gets the language, unless the offering has a text in it.</summary>
     private static OfferingFacts WithLanguage(OfferingFacts facts, WantedOffering wanted) =>
@@ -140,10 +157,15 @@ internal static class WantedOfferingFields
             address ??= stored.Address;
         }
 
+        if (WithholdsHouse(stored, wanted))
+        {
+            location = null;
+        }
+
         var place = stored with
         {
             Town = NullIfEmpty(town),
-            Venue = NullIfEmpty(venue),
+            Venue = WithholdsVenue(stored, wanted) ? null : NullIfEmpty(venue),
             Address = WithholdsAddress(stored, wanted) ? null : NullIfEmpty(address),
         };
 

@@ -65,10 +65,35 @@ public sealed class SendingOfferings(RunningGateway gateway) : IAsyncLifetime
 
         var sent = await Send("""{ "address": "Torget 2", "venue": "Loftet" }""").IsStatus(200);
         Assert.Equal("""["place"]""", sent.Json.GetProperty("waiting").GetRawText());
-        Assert.Equal(("Loftet", null), ((await Read()).Text("venue"), (string?)(await Read()).Text("address")));
+        Assert.Null((await Read()).Text("address"));
+        Assert.Null((await Read()).Text("venue"));
 
-        await Send("""{ "address": "Torget 2", "revealAddress": true }""").IsStatus(200);
-        Assert.Equal("Torget 2", (await Read()).Text("address"));
+        await Send("""{ "address": "Torget 2", "venue": "Loftet", "revealAddress": true }""").IsStatus(200);
+        Assert.Equal(("Loftet", "Torget 2"), ((await Read()).Text("venue"), (await Read()).Text("address")));
+    }
+
+    [Fact]
+    public async Task a_public_venue_follows_while_the_address_is_withheld()
+    {
+        await Staff.Patch(_path, new { address = "", venue = "Salen" }, IfMatch.Any).IsStatus(200);
+
+        await Send("""{ "venue": "Loftet" }""").IsStatus(200);
+
+        Assert.Equal("Loftet", (await Read()).Text("venue"));
+        Assert.Null((await Read()).Text("address"));
+    }
+
+    [Fact]
+    public async Task an_offering_that_withholds_its_address_is_not_shown_in_a_house()
+    {
+        await Staff.Patch(_path, new { address = "" }, IfMatch.Any).IsStatus(200);
+        var before = JsonNode.Parse((await Read()).Body)!["location"]?.ToJsonString();
+
+        var inHouse = $$"""{ "address": null, "location": { "kind": "house", "centre": "{{_centre}}" } }""";
+        var sent = await Send(inHouse).IsStatus(200);
+
+        Assert.Equal("""["place"]""", sent.Json.GetProperty("waiting").GetRawText());
+        Assert.Equal(before, JsonNode.Parse((await Read()).Body)!["location"]?.ToJsonString());
     }
 
     [Fact]
