@@ -51,19 +51,24 @@ internal sealed class PageImporter(
 
     /// <summary>
     /// Removes a page that is no longer public. True if this import has done so. A page that somebody has changed here
-    /// stays, because a removal erases it, and the export does not have their text.
+    /// is only hidden, because a removal erases it, and the export does not have their text.
     /// </summary>
-    public async Task<bool> Remove(WordPressItem page, CancellationToken cancellation)
+    public async Task<bool> Withdraw(WordPressItem page, CancellationToken cancellation)
     {
         if (await FindImportedId(page, cancellation) is not { } id || PageId.Fixed.Contains(id))
         {
             return false;
         }
 
-        var stored = (await grains.Page(id).Get(cancellation)).Value;
-        if (stored is null || !await history.IsUnchangedSinceImport("page", id.Value, cancellation))
+        if ((await grains.Page(id).Get(cancellation)).Value is not { } stored)
         {
             return false;
+        }
+
+        if (!await history.IsUnchangedSinceImport("page", id.Value, cancellation))
+        {
+            var step = string.Create(CultureInfo.InvariantCulture, $"hide-page-{stored.Version}");
+            return (await grains.Page(id).Hide(site.CommandFor(step, page), cancellation)).Succeeded;
         }
 
         var command = site.CommandFor("remove-page", page) with { Expected = stored.Version };
@@ -138,7 +143,7 @@ internal sealed class PageImporter(
 
     /// <summary>
     /// Brings along what was changed in WordPress, and names the centre, which release 0.3.0 did not know. A page that
-    /// was deleted here stays so.
+    /// was deleted or hidden here stays so.
     /// </summary>
     private async Task UpdateFromWordPress(
         PageId id,

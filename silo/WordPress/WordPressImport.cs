@@ -155,7 +155,7 @@ internal sealed class WordPressImport(
             var isWithdrawn = item.Type switch
             {
                 _ when RestrictionOf(text, site) is null => false,
-                "page" => await pages.Remove(item, token),
+                "page" => await pages.Withdraw(item, token),
                 "post" => await posts.Withdraw(text, token),
                 _ => false,
             };

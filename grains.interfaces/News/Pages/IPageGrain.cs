@@ -9,7 +9,7 @@ public interface IPageGrain : IGrainWithStringKey
 {
     /// <summary>
     /// Writes the page with its files, and erases earlier ones if asked to. For editors of the centres that coordinate
-    /// the national network, and of the centre that it belongs to. Idempotent.
+    /// the national network, and of the centre that it belongs to. A hidden page becomes public again. Idempotent.
     /// </summary>
     [Alias("revise")]
     Task<Outcome<PageView>> Revise(Command command, PageChange change, CancellationToken cancellation);
@@ -41,11 +41,19 @@ public interface IPageGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
+    /// <summary>Takes the page from the public, and keeps it for those who may write it.</summary>
+    [Alias("hide")]
+    Task<Outcome<PageId>> Hide(Command command, CancellationToken cancellation);
+
     /// <summary>Deletes the page with its texts and files, also the earlier ones.</summary>
     [Alias("remove")]
     Task<Outcome<PageId>> Remove(Command command, CancellationToken cancellation);
 
-    /// <summary>Returns the page, or <c>page.not_found</c>.</summary>
+    /// <summary>Returns the page if it is public, or <c>page.not_found</c>.</summary>
     [Alias("get")]
     Task<Outcome<PageView>> Get(CancellationToken cancellation);
+
+    /// <summary>The same, but those who may write the page also get it while it is hidden.</summary>
+    [Alias("get-including-hidden")]
+    Task<Outcome<PageView>> GetIncludingHidden(Caller by, CancellationToken cancellation);
 }

@@ -4,13 +4,24 @@ namespace NetworkBackend.Pages;
 [Alias("page-queries"), GrainKey('q', "pages")]
 public interface IPageQueries : IGrainWithStringKey
 {
-    /// <summary>Returns pages by id, after a cursor.</summary>
+    /// <summary>Returns public pages by id, after a cursor.</summary>
     [Alias("list")]
     Task<ImmutableArray<PageView>> List(string? after, int limit, CancellationToken cancellation);
 
-    /// <summary>Returns the pages of a centre; with null those of the whole network.</summary>
+    /// <summary>Returns the public pages of a centre; with null those of the whole network.</summary>
     [Alias("of-centre")]
     Task<ImmutableArray<PageSummary>> ListByCentre(OrganisationId? centre, int limit, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns a centre's hidden pages to its editors, and all hidden pages to those who may write every page.
+    /// </summary>
+    [Alias("hidden")]
+    Task<ImmutableArray<PageSummary>> ListHidden(
+        Caller by,
+        OrganisationId centre,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns where the content of an earlier website's URL is now; null if unknown.</summary>
     /// <param name="address">Its path, or a query such as <c>?p=12</c>; <c>?</c> for its front page.</param>

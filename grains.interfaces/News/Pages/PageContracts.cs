@@ -46,9 +46,13 @@ public sealed partial record PageView(
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } = new("page", "/v1/pages/{id}", "page.removed", "page.written");
 
-    /// <summary>Its files, which everybody can read as long as they are here.</summary>
+    /// <summary>Its files, which everybody can read as long as a public page has them.</summary>
     [Id(0)]
     public ImmutableArray<AttachedFile> Files { get; init; } = [];
+
+    /// <summary>True if only its editors can read it.</summary>
+    [Id(1)]
+    public bool IsHidden { get; init; }
 }
 
 /// <summary>What a page says and shows from now on.</summary>

@@ -53,6 +53,7 @@ internal static class RestoreStepWording
             "removed" when concept == "webhook" => say["Fjernede webhooker", "Fjerna webhookar", "Removed webhooks"],
             "removed" when concept == "source" => say["Fjernede kilder", "Fjerna kjelder", "Removed sources"],
             "removed" => say["Fjernede sider", "Fjerna sider", "Removed pages"],
+            "page-hidden" => say["Skjulte sider", "Skjulte sider", "Hidden pages"],
             _ when concept == "calendar" => say[
                 "Gamle adresser til kalendere",
                 "Gamle adresser til kalendrar",

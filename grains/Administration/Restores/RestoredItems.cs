@@ -50,7 +50,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             "offering" => await FindOffering(id, cancellation),
             "consultation" => await FindConsultation(by, id, cancellation),
             "picture" => await FindItemWithPicture(by, id, say, cancellation),
-            "page" => await FindPage(id, cancellation),
+            "page" => await FindPage(by, id, cancellation),
             "source" => await FindSource(by, id, cancellation),
             "webhook" => await FindWebhook(by, id, cancellation),
             "key" => await FindKey(id, cancellation),
@@ -214,9 +214,9 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
         return await Find(by, use.GrainType, use.Id, say, cancellation);
     }
 
-    private async Task<RestoredItem?> FindPage(string id, CancellationToken cancellation)
+    private async Task<RestoredItem?> FindPage(Caller by, string id, CancellationToken cancellation)
     {
-        var page = (await grains.Page(new(id)).Get(cancellation)).Value;
+        var page = (await grains.Page(new(id)).GetIncludingHidden(by, cancellation)).Value;
         return page is { Texts: [var text, ..] } ? new(text.Title, page.Centre, $"sider/{id}") : null;
     }
 

@@ -22,8 +22,14 @@ internal sealed record EditablePage
     /// <summary>Its files, in their order.</summary>
     public ImmutableArray<FileId> Files { get; init; } = [];
 
+    /// <summary>True if only its editors can read it.</summary>
+    public bool IsHidden { get; init; }
+
     [JsonIgnore]
     public bool Exists => !Texts.IsEmpty;
+
+    [JsonIgnore]
+    public bool IsPublic => Exists && !IsHidden;
 
     /// <summary>True for editors of the centre that it belongs to.</summary>
     public bool IsCentreEditor(Caller by) => Centre is { } centre && by.MayEditFor(centre);
@@ -54,19 +60,34 @@ internal sealed record EditablePage
         return Exists || PageId.Fixed.Contains(id) ? PageRefusals.IdTaken : SetContent(context, requested, now);
     }
 
-    /// <summary>Creates the page, or replaces its content.</summary>
+    /// <summary>Creates the page, or replaces its content. An editor thereby publishes a hidden page again.</summary>
     public Decision<PageEvent> Write(PageContext context, PageId id, RequestedPageContent requested, DateTimeOffset now)
     {
         var decision = CheckEditor(context) ?? SetContent(context, requested, now);
+        if (IsHidden && context.By != Caller.System)
+        {
+            decision = decision.Then(_ => new PageShown());
+        }
+
         return requested.ErasesEarlier
             ? EraseOtherContent(decision, id, requested.Hashes, requested.ReplacementFiles ?? Files)
             : decision;
     }
 
+    public Decision<PageEvent> Hide(PageContext context)
+    {
+        if (CheckEditorOfExistingPage(context) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return IsHidden ? Decision.AlreadySo : new PageHidden();
+    }
+
     public Decision<PageEvent> Remove(PageContext context, PageId id) =>
         CheckEditorOfExistingPage(context) ?? EraseOtherContent(new PageRemoved(), id, keptTexts: [], keptFiles: []);
 
-    /// <summary>Why the caller cannot remove the page or read its earlier versions; null if they can.</summary>
+    /// <summary>Why the caller cannot hide or remove the page, or read its earlier versions; null if they can.</summary>
     public Refusal? CheckEditorOfExistingPage(PageContext context) =>
         CheckEditor(context) ?? (Exists ? null : PageRefusals.NotFound);
 
@@ -80,7 +101,9 @@ internal sealed record EditablePage
                 Centre = written.Centre ?? Centre,
                 Files = written.Files ?? [],
             },
-            PageRemoved => this with { Texts = [], Centre = null, Files = [] },
+            PageRemoved => this with { Texts = [], Centre = null, Files = [], IsHidden = false },
+            PageHidden => this with { IsHidden = true },
+            PageShown => this with { IsHidden = false },
             _ => this,
         };
 

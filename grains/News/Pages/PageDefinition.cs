@@ -29,6 +29,8 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
         {
             PageWritten => $"wrote the page {id}",
             PageRemoved => $"removed the page {id}",
+            PageHidden => $"hid the page {id}",
+            PageShown => $"published the page {id} again",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
@@ -41,14 +43,7 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<EditablePage, PageEvent> applied) =>
         [
             .. TextStatements(applied),
-            PublicChanges.InsertPublicChangeStatement(
-                applied.Change is PageRemoved ? "page.removed" : "page.written",
-                "page",
-                applied.Id,
-                applied.Version,
-                applied.At,
-                applied.Change is PageRemoved
-            ),
+            .. PublicChangeStatements(applied),
             .. FileUseStatements(applied),
             .. SearchDocument.IndexStatementsForChange(
                 $"page/g:{applied.Id}",
@@ -60,9 +55,24 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
 
     public static ImmutableArray<Statement> FileUseStatements(AppliedEvent<EditablePage, PageEvent> applied)
     {
-        var before = (applied.Before.Files, PictureAudience.Everybody);
-        var after = (applied.After.Files, PictureAudience.Everybody);
+        var before = (PublicFilesOf(applied.Before), PictureAudience.Everybody);
+        var after = (PublicFilesOf(applied.After), PictureAudience.Everybody);
         return FileUses.StatementsFor("page", applied.Id, before, after);
+    }
+
+    private static ImmutableArray<FileId> PublicFilesOf(EditablePage page) => page.IsPublic ? page.Files : [];
+
+    /// <summary>To the public, a page that is hidden is removed.</summary>
+    private static ImmutableArray<Statement> PublicChangeStatements(AppliedEvent<EditablePage, PageEvent> applied)
+    {
+        if (!applied.Before.IsPublic && !applied.After.IsPublic)
+        {
+            return [];
+        }
+
+        var isGone = !applied.After.IsPublic;
+        var type = isGone ? "page.removed" : "page.written";
+        return [PublicChanges.InsertPublicChangeStatement(type, "page", applied.Id, applied.Version, applied.At, isGone)];
     }
 
     private static IEnumerable<Statement> TextStatements(AppliedEvent<EditablePage, PageEvent> applied)
@@ -74,8 +84,8 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
         {
             yield return Statement.Of(
                 $"""
-                INSERT INTO page_text (page_id, place, language, hash, version, changed, centre, files)
-                VALUES ({applied.Id}, {place}, {text.Language}, {text.Hash}, {applied.Version}, {page.Changed}, {page.Centre?.Value}, {files})
+                INSERT INTO page_text (page_id, place, language, hash, version, changed, centre, files, hidden)
+                VALUES ({applied.Id}, {place}, {text.Language}, {text.Hash}, {applied.Version}, {page.Changed}, {page.Centre?.Value}, {files}, {page.IsHidden})
                 """
             );
         }
@@ -83,7 +93,7 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
 
     private static SearchDocument? SearchDocumentOf(EditablePage page)
     {
-        if (!page.Exists)
+        if (!page.IsPublic)
         {
             return null;
         }

@@ -7,6 +7,8 @@ namespace NetworkBackend.Pages;
 /// <summary>The events of a page. Their names are stored in the journal permanently.</summary>
 [JsonDerivedType(typeof(PageWritten), "page.written")]
 [JsonDerivedType(typeof(PageRemoved), "page.removed")]
+[JsonDerivedType(typeof(PageHidden), "page.hidden")]
+[JsonDerivedType(typeof(PageShown), "page.shown")]
 internal abstract record PageEvent;
 
 /// <param name="Texts">The hashes of the new texts, by language.</param>
@@ -21,3 +23,9 @@ internal sealed record PageWritten(
 ) : PageEvent;
 
 internal sealed record PageRemoved : PageEvent;
+
+/// <summary>Only its editors can read the page from now on, because its original in WordPress is not public.</summary>
+internal sealed record PageHidden : PageEvent;
+
+/// <summary>An editor has published a hidden page again.</summary>
+internal sealed record PageShown : PageEvent;

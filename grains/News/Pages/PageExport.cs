@@ -9,7 +9,7 @@ internal sealed class PageExport(ExportedStates<EditablePage, PageEvent> pages, 
     public Task<ExportSlice<PageView>> ReadSlice(ExportRange range, CancellationToken cancellation) =>
         pages.ReadPublicSlice(
             range,
-            it => it.Exists,
+            it => it.IsPublic,
             it => lookup.BuildView(it.Stream, new PageId(it.Id), new(it.State, it.Version), cancellation),
             it => it.Texts.Sum(text => text.Title.Length + text.Body.Length),
             cancellation

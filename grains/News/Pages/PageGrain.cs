@@ -64,25 +64,50 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         return await lookup.ListVersions(Journal.Stream, before, limit, cancellation);
     }
 
+    public async Task<Outcome<PageId>> Hide(Command command, CancellationToken cancellation)
+    {
+        var context = await LoadContext(command.By, cancellation);
+        return await Execute(command, page => page.Hide(context), _ => Id, cancellation);
+    }
+
     public async Task<Outcome<PageId>> Remove(Command command, CancellationToken cancellation)
     {
         var context = await LoadContext(command.By, cancellation);
         return await Execute(command, page => page.Remove(context, Id), _ => Id, cancellation);
     }
 
-    public async Task<Outcome<PageView>> Get(CancellationToken cancellation)
+    public async Task<Outcome<PageView>> Get(CancellationToken cancellation) =>
+        await FindView(cancellation) is { IsHidden: false } page ? page : PageRefusals.NotFound;
+
+    public async Task<Outcome<PageView>> GetIncludingHidden(Caller by, CancellationToken cancellation)
     {
-        var current = await Read(cancellation);
-        return Exists ? await lookup.BuildView(Journal.Stream, Id, current, cancellation) : PageRefusals.NotFound;
+        if (await FindView(cancellation) is not { } page)
+        {
+            return PageRefusals.NotFound;
+        }
+
+        if (!page.IsHidden)
+        {
+            return page;
+        }
+
+        var context = await LoadContext(by, cancellation);
+        return Committed.CheckEditorOfExistingPage(context) is null ? page : PageRefusals.NotFound;
     }
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
-        if ((await Get(cancellation)).Value is { } page)
+        if (await FindView(cancellation) is { } page)
         {
             var texts = page.Texts.IsEmpty ? [new("nb", ErasedTexts.Untitled, Body: "")] : page.Texts;
             await Revise(command, new PageChange(texts), cancellation);
         }
+    }
+
+    private async Task<PageView?> FindView(CancellationToken cancellation)
+    {
+        var current = await Read(cancellation);
+        return Exists ? await lookup.BuildView(Journal.Stream, Id, current, cancellation) : null;
     }
 
     private async Task<Outcome<PageView>> Write(
@@ -118,7 +143,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
             context = await lookup.AddFileFacts(context, Committed, files, cancellation);
         }
 
-        var stored = await Get(cancellation);
-        return context with { StoredTexts = stored.Value?.Texts ?? [] };
+        var stored = await FindView(cancellation);
+        return context with { StoredTexts = stored?.Texts ?? [] };
     }
 }

@@ -7,6 +7,7 @@ namespace NetworkBackend.Pages;
 /// <summary>The texts and files of a page.</summary>
 internal sealed class PageParts : IPublicParts<EditablePage, PageEvent>
 {
+    /// <summary>True also for a hidden page, because a restore can go back to when it was public.</summary>
     public bool IsPublic(EditablePage state) => state.Exists;
 
     public bool IsPublicEdit(PageEvent change) => change is PageWritten;

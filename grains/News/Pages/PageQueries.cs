@@ -16,7 +16,7 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
         var texts = await readModel.Query(
             $"""
             SELECT p.page_id, p.version, p.changed, p.centre, p.files, p.language, c.title, c.body
-            FROM (SELECT DISTINCT page_id FROM page_text WHERE page_id > {start} ORDER BY page_id LIMIT {(long)limit}) shown
+            FROM (SELECT DISTINCT page_id FROM page_text WHERE page_id > {start} AND NOT hidden ORDER BY page_id LIMIT {(long)limit}) shown
             JOIN page_text p ON p.page_id = shown.page_id
             JOIN content c ON c.stream = 'page/g:' || p.page_id AND c.hash = p.hash AND NOT c.redacted
             ORDER BY p.page_id, p.place
@@ -50,34 +50,26 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
         ];
     }
 
-    public async Task<ImmutableArray<PageSummary>> ListByCentre(
+    public Task<ImmutableArray<PageSummary>> ListByCentre(
         OrganisationId? centre,
+        int limit,
+        CancellationToken cancellation
+    ) => ListSummaries(centre, ofAllOwners: false, isHidden: false, limit, cancellation);
+
+    public async Task<ImmutableArray<PageSummary>> ListHidden(
+        Caller by,
+        OrganisationId centre,
         int limit,
         CancellationToken cancellation
     )
     {
-        var centreOrNone = centre?.Value ?? "";
-        var texts = await readModel.Query(
-            $"""
-            SELECT p.page_id, p.language, c.title, c.summary
-            FROM (SELECT DISTINCT page_id FROM page_text WHERE COALESCE(centre, '') = {centreOrNone} ORDER BY page_id LIMIT {(long)limit}) shown
-            JOIN page_text p ON p.page_id = shown.page_id
-            JOIN content c ON c.stream = 'page/g:' || p.page_id AND c.hash = p.hash AND NOT c.redacted
-            ORDER BY p.page_id, p.place
-            """,
-            row =>
-                (
-                    Id: row.Text("page_id"),
-                    Text: new EntryText(row.Text("language"), row.Text("title"), row.Text("summary"))
-                ),
-            cancellation
-        );
-        return
-        [
-            .. texts
-                .GroupBy(it => it.Id)
-                .Select(page => new PageSummary(new(page.Key), [.. page.Select(it => it.Text)])),
-        ];
+        var mayEditAll = await CanEditAll(by, cancellation);
+        if (!mayEditAll && !by.MayEditFor(centre))
+        {
+            return [];
+        }
+
+        return await ListSummaries(centre, ofAllOwners: mayEditAll, isHidden: true, limit, cancellation);
     }
 
     public async Task<string?> GetRedirectTarget(
@@ -100,4 +92,39 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
 
     public Task<bool> CanEditAll(Caller by, CancellationToken cancellation) =>
         GrainFactory.MayEditNationalContent(by, cancellation);
+
+    private async Task<ImmutableArray<PageSummary>> ListSummaries(
+        OrganisationId? centre,
+        bool ofAllOwners,
+        bool isHidden,
+        int limit,
+        CancellationToken cancellation
+    )
+    {
+        var centreOrNone = centre?.Value ?? "";
+        var texts = await readModel.Query(
+            $"""
+            SELECT p.page_id, p.language, c.title, c.summary
+            FROM (
+              SELECT DISTINCT page_id FROM page_text
+              WHERE ({ofAllOwners} OR COALESCE(centre, '') = {centreOrNone}) AND hidden = {isHidden}
+              ORDER BY page_id LIMIT {(long)limit}) shown
+            JOIN page_text p ON p.page_id = shown.page_id
+            JOIN content c ON c.stream = 'page/g:' || p.page_id AND c.hash = p.hash AND NOT c.redacted
+            ORDER BY p.page_id, p.place
+            """,
+            row =>
+                (
+                    Id: row.Text("page_id"),
+                    Text: new EntryText(row.Text("language"), row.Text("title"), row.Text("summary"))
+                ),
+            cancellation
+        );
+        return
+        [
+            .. texts
+                .GroupBy(it => it.Id)
+                .Select(page => new PageSummary(new(page.Key), [.. page.Select(it => it.Text)])),
+        ];
+    }
 }

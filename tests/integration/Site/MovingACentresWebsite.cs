@@ -5,6 +5,7 @@ using NetworkBackend.Shared.Texts;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.WordPress;
 using NetworkBackend.Tests.Pictures;
+using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
 namespace NetworkBackend.Tests.Site;
 
@@ -188,6 +189,42 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             WordPressFile site = new(host);
             site.Add("Kari fortalte", "Om seg selv.", "kari", status: kari);
             _ = ola is null ? 0 : site.Add("Ola fortalte", "Om seg selv.", "ola", status: ola);
+            return site;
+        }
+    }
+
+    [Fact]
+    public async Task an_edited_page_that_turns_private_is_hidden_until_an_editor_publishes_it()
+    {
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
+        var id = $"{centre}-verter";
+        await Import(Site("publish"), centre);
+        using var editor = await Visitor.SignInAt(gateway, centre);
+        await editor.Open($"/desk/{centre}/sider/{id}");
+        await editor.Press("Publiser", ("tekst-side", "Vertene sitter i skogstjernestua."));
+
+        var report = await Import(Site("private"), centre);
+        await Import(Site("private"), centre);
+        await Import(Site("publish"), centre);
+
+        Assert.Equal(0, report.WronglyPublicTextCount);
+        await gateway.Public.Get($"/sider/{id}").IsStatus(404);
+        await gateway.Public.Get($"/v1/pages/{id}").IsStatus(404);
+        Assert.Empty((await gateway.Public.Get("/v1/search?q=skogstjernestua")).Items);
+        Assert.DoesNotContain(id, await Page($"/sentre/{centre}"), StringComparison.Ordinal);
+        Assert.DoesNotContain(await Grains.PageQueries.List(after: centre, 100, default), it => it.Id.Value == id);
+        Assert.False((await Grains.Page(new(id)).GetIncludingHidden(Caller.Public, default)).Succeeded);
+
+        await editor.Open($"/desk/{centre}/sider");
+        await editor.Follow("Husvertene");
+        editor.Shows("Siden er skjult");
+        await editor.Press("Publiser");
+        Assert.Contains("skogstjernestua", await Page($"/sider/{id}"), StringComparison.Ordinal);
+
+        WordPressFile Site(string status)
+        {
+            WordPressFile site = new(host);
+            site.Add("Husvertene", "Vi har verter.", "verter", type: "page", status: status);
             return site;
         }
     }

@@ -18,7 +18,7 @@ public class EventsInARestore
         membership: left role_changed yes_recorded
         network: changed
         offering: written moved host_answered network_removed
-        page: removed
+        page: removed hidden
         picture: described
         person: authority_granted authority_revoked identity_unlinked sign_in_address_confirmed sign_in_address_revoked
         person: sign_ins_ended signed_out_everywhere
@@ -75,7 +75,7 @@ public class EventsInARestore
         membership: invited applied agreed
         network: created
         offering: checked host_named counted tidied removal_seen sent doubted
-        page: written
+        page: written shown
         person: registered identity_linked corrected
         picture: stored
         proceedings: written agreed

@@ -46,7 +46,8 @@ internal static class SiteHits
         );
         foreach (var rows in await search.FindStoredTextsWithTerm("page/g:", editable))
         {
-            if ((await search.Grains.Page(new PageId(rows.Key)).Get(search.Cancellation)).Value is not { } page)
+            var grain = search.Grains.Page(new PageId(rows.Key));
+            if ((await grain.GetIncludingHidden(search.By, search.Cancellation)).Value is not { } page)
             {
                 continue;
             }
@@ -55,7 +56,7 @@ internal static class SiteHits
             Passages passages = new(Passages.ExtractFromUpdateTexts(page.Texts))
             {
                 EarlierTexts = rows.Select(it => Passages.JoinTitleAndBody(it.Title, it.Body)),
-                PublicTexts = Passages.ExtractFromUpdateTexts(page.Texts),
+                PublicTexts = Passages.ExtractFromUpdateTexts(page.IsHidden ? [] : page.Texts),
             };
             foreach (var hit in search.HitsIn(baseHit, passages))
             {

@@ -1,5 +1,6 @@
 using NetworkBackend.Files;
 using NetworkBackend.Pages;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
@@ -68,6 +69,30 @@ public class WritingAPage
                 .Files
         );
         Assert.Empty(withFile.With(new PageRemoved()).Files);
+    }
+
+    [Fact]
+    public void a_hidden_page_stays_hidden_when_the_server_writes_it()
+    {
+        var hidden = written.With(Assert.Single(written.Hide(editor).Events));
+
+        var decision = hidden.Write(editor, pageId, Page([texts[0]]), now);
+
+        Assert.False(hidden.With(Assert.Single(decision.Events)).IsPublic);
+        Assert.Empty(hidden.Hide(editor).Events);
+    }
+
+    [Fact]
+    public void a_restore_hides_a_page_again()
+    {
+        PageRemovals removals = new();
+        var events = written.Hide(editor).Events;
+        Transition<EditablePage, PageEvent> hiding = new(written, events, written.With(events[0]), Caller.System, Today: default);
+        var step = Assert.Single(removals.RemovalsIn(hiding));
+
+        var decision = removals.DecideRepeatedRemoval(written, step, new("page/g:styret", now));
+
+        Assert.IsType<PageHidden>(Assert.Single(decision.Events));
     }
 
     [Fact]

@@ -33,6 +33,11 @@ internal static class SitePageWords
             "Dere kan lage egne sider, for eksempel om brukerstyret og mandatet. Folk finner dem fra senterets side og i søket.",
             "De kan lage eigne sider, til dømes om brukarstyret og mandatet. Folk finn dei frå sida til senteret og i søket.",
             "Add your own pages, such as one about your service user council and its role. Visitors can find them on your centre’s page or by searching."];
+        public string HiddenPages => words["Skjulte sider", "Skjulte sider", "Hidden pages"];
+        public string PageIsHidden => words[
+            "Siden er skjult fordi den ikke lenger er offentlig i WordPress. Noen kan ha bedt om det. Publiserer du den, kan alle se den igjen.",
+            "Sida er skjult fordi ho ikkje lenger er offentleg i WordPress. Nokon kan ha bede om det. Publiserer du henne, kan alle sjå henne att.",
+            "This page is hidden because it is no longer public in WordPress, perhaps at someone’s request. If you publish it, everyone can see it again."];
         public string WhosePage => words["Hvem sin side er det?", "Kven si side er det?", "Who is this page for?"];
         public string RemovePage => words["Fjern siden", "Fjern sida", "Remove page"];
         public string NewPage => words["Ny side", "Ny side", "New page"];

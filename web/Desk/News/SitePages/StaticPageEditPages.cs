@@ -18,16 +18,21 @@ public sealed record StaticPageForm(string Id, ImmutableArray<UpdateText> OtherT
 {
     /// <summary>True for a stored page that the caller edits, unless the site always has it.</summary>
     public bool MayRemove { get; init; }
+
+    /// <summary>True if visitors cannot read the page until it is saved.</summary>
+    public bool IsHidden { get; init; }
 }
 
 /// <summary>The model of the list of static pages.</summary>
 /// <param name="OwnPages">The centre's own pages.</param>
 /// <param name="NetworkWidePages">The pages of the whole network.</param>
 /// <param name="MayEditNetworkPages">True if the caller can write these.</param>
+/// <param name="HiddenPages">The hidden pages that the caller can write.</param>
 public sealed record SitePageLists(
     ImmutableArray<PageSummary> OwnPages,
     ImmutableArray<PageSummary> NetworkWidePages,
-    bool MayEditNetworkPages
+    bool MayEditNetworkPages,
+    ImmutableArray<PageSummary> HiddenPages
 );
 
 /// <summary>
@@ -67,7 +72,8 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
             new SitePageLists(
                 await grains.PageQueries.ListByCentre(request.Organisation, MaxPages, cancellation),
                 await grains.PageQueries.ListByCentre(null, MaxPages, cancellation),
-                await grains.PageQueries.CanEditAll(request.By, cancellation)
+                await grains.PageQueries.CanEditAll(request.By, cancellation),
+                await grains.PageQueries.ListHidden(request.By, request.Organisation, MaxPages, cancellation)
             )
         );
 
@@ -80,7 +86,8 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         var isNew = name == DeskLinks.New;
         var isNamed = PageId.TryFrom(name, out var id) && !isNew;
         var words = request.Context.Words;
-        var page = isNamed ? (await grains.Page(id).Get(cancellation)).Value : null;
+        var page = isNamed ? (await grains.Page(id).GetIncludingHidden(request.By, cancellation)).Value : null;
+        var isHidden = page is { IsHidden: true };
         var onlyLanguage = isNamed ? StaticPages.FixedLanguageOf(id) : null;
         var language = words.IsEnglish && onlyLanguage is not null ? "nb" : words.Language; // the Sámi and easy-read pages have no English text
         var text = page?.Texts.OrderBy(it => it.Language != language).FirstOrDefault();
@@ -90,7 +97,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         Form<UpdateText> form = new(new UpdateText(language, title, body))
         {
             StoredVersion = page?.Version ?? 0,
-            VersionHistoryKey = new(StaticPageVersions.Name, name),
+            VersionHistoryKey = isHidden ? null : new(StaticPageVersions.Name, name),
             IsPublic = true,
             KnownPublicTexts = others.Select(TextsToPublish.JoinTitleAndBody),
             Files = page?.Files ?? [],
@@ -115,7 +122,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
                 }
             );
         var mayEdit = mayEditAll || (page?.Centre is { } centre && request.By.MayEditFor(centre));
-        return new(name, others, form) { MayRemove = mayEdit && page is not null && !PageId.Fixed.Contains(id) };
+        return new(name, others, form) { MayRemove = mayEdit && page is not null && !PageId.Fixed.Contains(id), IsHidden = isHidden };
     }
 
     private async Task<Outcome<DeskResponse>> SavePage(
