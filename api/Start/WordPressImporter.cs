@@ -32,7 +32,7 @@ internal sealed class WordPressImporter(
                 stoppingToken
             );
             var file = Path.Combine(options.Data, DataFiles.WordPressReport);
-            PrivateFile.Write(file, string.Join('\n', report.SkippedItemLines)); // it names texts that were not public
+            PrivateFile.Write(file, string.Join('\n', report.SkippedItemLines)); // it says which texts were not public
             Console.WriteLine(
                 $"WordPress         {report.ImportedPostCount} posts, {report.ImportedPageCount} pages, {report.ImportedPictureCount} pictures and {report.ImportedDocumentCount} documents imported, {report.AlreadyImportedCount} imported before, {report.SkippedItemLines.Length} not imported: see {file}"
             );

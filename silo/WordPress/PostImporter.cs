@@ -53,7 +53,7 @@ internal sealed class PostImporter(
         var update = updates.LastOrDefault();
         if (update is null && await history.WasRemovedAfterBackup(original, cancellation))
         {
-            skipped.Add(text, "it was withdrawn or erased here after the backup that was restored");
+            skipped.AddByNumber(text.Item, "it was withdrawn or erased here after the backup that was restored");
             return null;
         }
 
@@ -66,8 +66,8 @@ internal sealed class PostImporter(
 
         if (keptUpdate != id && !isOurs)
         {
-            skipped.Add(
-                text,
+            skipped.AddByNumber(
+                text.Item,
                 $"it was written, changed or removed here, and its URL leads to that update: {PublicPathOf(keptUpdate)}"
             );
             return PublicPathOf(keptUpdate);

@@ -8,7 +8,7 @@ internal sealed class ReusedBlocks(WordPressExport export)
     public const string Type = "wp_block";
 
     private readonly ImmutableDictionary<long, WordPressItem> _all = export
-        .Items.Where(it => it is { Type: Type, Status: "publish", HasPassword: false, RestrictingField: null })
+        .Items.Where(it => it is { Type: Type, IsMarkedPublic: true })
         .ToImmutableDictionary(it => it.Id);
 
     private readonly ConcurrentDictionary<long, bool> _used = [];

@@ -8,10 +8,12 @@ internal static partial class SiteMenus
     /// <summary>Names each menu with its entries, so that somebody can see what it led to.</summary>
     public static void ReportSkipped(WordPressExport export, SkippedItems skipped)
     {
-        var titles = export.Items.ToDictionary(it => it.Id, it => ImportedSite.ToPlainText(it.TitleHtml));
+        var titles = export
+            .Items.Where(it => it.IsMarkedPublic)
+            .ToDictionary(it => it.Id, it => ImportedSite.ToPlainText(it.TitleHtml));
         var older =
             from entry in export.Items
-            where entry is { Type: "nav_menu_item", Status: "publish" }
+            where entry is { Type: "nav_menu_item", IsMarkedPublic: true }
             from menu in entry.Terms
             where menu.Taxonomy == "nav_menu"
             group titles[entry.Id] is { Length: > 0 } own
@@ -22,7 +24,7 @@ internal static partial class SiteMenus
             Add(menu.Key, menu);
         }
 
-        foreach (var menu in export.Items.Where(it => it is { Type: "wp_navigation", Status: "publish" }))
+        foreach (var menu in export.Items.Where(it => it is { Type: "wp_navigation", IsMarkedPublic: true }))
         {
             Add(
                 titles[menu.Id],

@@ -139,26 +139,24 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         var before = await history.ListRedirectedItems(site.Host, site.BasePath, cancellation);
         foreach (var text in before.GroupBy(it => it.There).Where(it => !it.Any(old => there.Contains(old.Id))))
         {
-            var (type, title) = text.Key.Split('/') switch
+            var (type, isPublic) = text.Key.Split('/') switch
             {
                 ["", "nyheter", var id] when UpdateId.TryFrom(id, out var update) => (
                     "post",
-                    (await grains.Update(update).Get(Caller.Public, cancellation))
-                        .Value?.Content.Texts.FirstOrDefault()
-                        ?.Title
+                    (await grains.Update(update).Get(Caller.Public, cancellation)).Value
+                        is { Content.Texts.IsEmpty: false }
                 ),
                 ["", "sider", var id] when PageId.TryFrom(id, out var page) => (
                     "page",
-                    (await grains.Page(page).Get(cancellation)).Value?.Texts.FirstOrDefault()?.Title
+                    (await grains.Page(page).Get(cancellation)).Value is { Texts.IsEmpty: false }
                 ),
-                _ => ("", null),
+                _ => ("", false),
             };
-            if (title is not null && types.Contains(type))
+            if (isPublic && types.Contains(type))
             {
                 skipped.AddWronglyPublicText(
                     type,
                     text.Min(it => it.Id),
-                    title,
                     "it is not in the export, perhaps because it was deleted",
                     text.Key
                 );

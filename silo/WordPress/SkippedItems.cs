@@ -4,7 +4,8 @@ using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Silo.WordPress;
 
-/// <summary>Collects what an import does not take, each thing by name and with the reason. Thread-safe.</summary>
+/// <summary>Collects what an import does not take, each thing with the reason. Thread-safe.</summary>
+/// <remarks>No erasure reaches the report, so it has only the numbers of items that may not be public.</remarks>
 internal sealed class SkippedItems
 {
     private static readonly string[] order = ["post", "page"];
@@ -18,6 +19,7 @@ internal sealed class SkippedItems
     ];
 
     private readonly ConcurrentBag<(int Place, string Type, long Id, string Line)> _all = [];
+    private readonly ConcurrentDictionary<long, bool> _listedByNumber = [];
     private readonly ConcurrentDictionary<
         string,
         (WordPressItem Upload, string? Why, ImmutableSortedSet<string> Users)
@@ -35,13 +37,11 @@ internal sealed class SkippedItems
             where uploads.ImportedPathOf(file.Upload) is null || (isPicture && !file.Users.IsEmpty)
             let users = file.Users.IsEmpty ? "no imported text uses it" : $"used by {string.Join(", ", file.Users)}"
             let why = file.Why ?? SkipReason(file.Upload, uploads.HasLocalFolder, !file.Users.IsEmpty)
-            let caption = ImportedSite.ToPlainText(file.Upload.Excerpt) is { Length: > 0 } text
-                ? $"; its caption: {text}"
-                : ""
+            let name = NameOf(file.Upload, isUsed: !file.Users.IsEmpty, uploads)
             select SortableLine(
                 isPicture ? "picture" : "file",
                 file.Upload.Id,
-                $"{file.Upload.Upload!.Url}: {(why is null ? "" : $"{why}; ")}{users}{caption}"
+                $"{name.Address}: {(why is null ? "" : $"{why}; ")}{users}{name.Caption}"
             );
         return
         [
@@ -74,18 +74,25 @@ internal sealed class SkippedItems
     public void Add(WordPressItem item, string title, string why) =>
         _all.Add(SortableLine(item.Type, item.Id, $"{DescribeItem(item, title)}: {why}"));
 
+    /// <summary>Adds an item without its title, which can name somebody who was never or is no longer public.</summary>
+    public void AddByNumber(WordPressItem item, string why)
+    {
+        _listedByNumber[item.Id] = true;
+        _all.Add(SortableLine(item.Type, item.Id, $"{DescribeItem(item.Type, item.Id, title: null)}: {why}"));
+    }
+
     /// <summary>Adds something that WordPress stores in several items.</summary>
     public void Add(string type, string name, string why) => _all.Add(SortableLine(type, 0, $"{type} '{name}': {why}"));
 
     /// <summary>
     /// Adds a text that is public here, because an earlier import published it, and not there. These are listed first.
     /// </summary>
-    public void AddWronglyPublicText(string type, long id, string title, string why, string there) =>
+    public void AddWronglyPublicText(string type, long id, string why, string there) =>
         _all.Add(
             SortableLine(
                 type,
                 id,
-                $"{DescribeItem(type, id, title)}: {why}, but an earlier import published it at {there}"
+                $"{DescribeItem(type, id, title: null)}: {why}, but an earlier import published it at {there}"
             ) with
             {
                 Place = -1,
@@ -175,6 +182,19 @@ internal sealed class SkippedItems
                 }
         );
 
+    /// <summary>A file's name and caption say as much as the title of the item that it was uploaded for.</summary>
+    private (string Address, string Caption) NameOf(WordPressItem upload, bool isUsed, Uploads uploads)
+    {
+        var belongsToUnnamed = upload.ParentId != 0 && _listedByNumber.ContainsKey(upload.ParentId);
+        if (!isUsed && (belongsToUnnamed || uploads.RestrictionReason(upload) is not null))
+        {
+            return (upload.Id.ToString(CultureInfo.InvariantCulture), Caption: "");
+        }
+
+        var caption = ImportedSite.ToPlainText(upload.Excerpt);
+        return (upload.Upload!.Url, caption.Length > 0 ? $"; its caption: {caption}" : "");
+    }
+
     private static string? SkipReason(WordPressItem upload, bool hasFiles, bool isUsed)
     {
         var isPicture = Uploads.IsPicture(upload);
@@ -200,8 +220,10 @@ internal sealed class SkippedItems
 
     private static string DescribeItem(WordPressItem item, string title) => DescribeItem(item.Type, item.Id, title);
 
-    private static string DescribeItem(string type, long id, string title) =>
-        string.Create(CultureInfo.InvariantCulture, $"{type} {id} '{title}'");
+    private static string DescribeItem(string type, long id, string? title) =>
+        title is null
+            ? string.Create(CultureInfo.InvariantCulture, $"{type} {id}")
+            : string.Create(CultureInfo.InvariantCulture, $"{type} {id} '{title}'");
 
     private static (int Place, string Type, long Id, string Line) SortableLine(string type, long id, string text) =>
         (

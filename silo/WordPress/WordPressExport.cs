@@ -102,7 +102,7 @@ internal sealed partial record WordPressExport(
         catch (XmlException e) when (items.Count > 0)
         {
             throw new SiloRefusedException(
-                $"'{file}' ends or is damaged after {items[^1].Type} {items[^1].Id} '{items[^1].TitleHtml}': {e.Message} WordPress had too little memory or time. Export posts, pages and media one after the other, put the files into one folder, and name that folder.",
+                $"'{file}' ends or is damaged after {items[^1].Type} {items[^1].Id}: {e.Message} WordPress had too little memory or time. Export posts, pages and media one after the other, put the files into one folder, and name that folder.",
                 e
             );
         }

@@ -23,7 +23,7 @@ public sealed record WordPressImportSource(
 /// <param name="ImportedPageCount">The number of pages that were imported now.</param>
 /// <param name="ImportedPictureCount">The number of pictures that were imported now.</param>
 /// <param name="AlreadyImportedCount">The number of items that had been imported before.</param>
-/// <param name="SkippedItemLines">What could not be imported, each thing by name and with the reason.</param>
+/// <param name="SkippedItemLines">What could not be imported, each thing with the reason.</param>
 /// <param name="ImportedDocumentCount">The number of documents that were imported now.</param>
 /// <param name="WronglyPublicTextCount">
 /// How many texts an earlier import published that are not public there; the first lines of
@@ -167,11 +167,11 @@ internal sealed class WordPressImport(
             };
             if (copy is null)
             {
-                _skipped.Add(text, isWithdrawn ? $"{reason}, so it is now withdrawn here" : reason);
+                _skipped.AddByNumber(item, isWithdrawn ? $"{reason}, so it is now withdrawn here" : reason);
             }
             else
             {
-                _skipped.AddWronglyPublicText(item.Type, item.Id, text.Title, reason, copy);
+                _skipped.AddWronglyPublicText(item.Type, item.Id, reason, copy);
             }
         }
 
@@ -221,7 +221,15 @@ internal sealed class WordPressImport(
         var export = WordPressExport.Read(source.ExportPath);
         foreach (var item in export.Items.Where(it => it.Id == 0))
         {
-            _skipped.Add(item, ImportedSite.ToPlainText(item.TitleHtml), "it has no id in the file");
+            const string Reason = "it has no id in the file";
+            if (item.IsMarkedPublic)
+            {
+                _skipped.Add(item, ImportedSite.ToPlainText(item.TitleHtml), Reason);
+            }
+            else
+            {
+                _skipped.AddByNumber(item, Reason);
+            }
         }
 
         return new(

@@ -49,6 +49,9 @@ internal sealed record WordPressItem(
     /// <summary>The dates that it had before, such as 2023-05-17.</summary>
     public ImmutableArray<string> OldDates { get; init; } = [];
 
+    /// <summary>True unless its status, a password or a custom field keeps it from some readers.</summary>
+    public bool IsMarkedPublic => this is { Status: "publish", HasPassword: false, RestrictingField: null };
+
     public IEnumerable<WordPressTerm> Categories => Terms.Where(it => it.Taxonomy == "category");
 
     public IEnumerable<WordPressTerm> Tags => Terms.Where(it => it.Taxonomy == "post_tag");

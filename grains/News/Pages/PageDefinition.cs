@@ -72,7 +72,10 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
 
         var isGone = !applied.After.IsPublic;
         var type = isGone ? "page.removed" : "page.written";
-        return [PublicChanges.InsertPublicChangeStatement(type, "page", applied.Id, applied.Version, applied.At, isGone)];
+        return
+        [
+            PublicChanges.InsertPublicChangeStatement(type, "page", applied.Id, applied.Version, applied.At, isGone),
+        ];
     }
 
     private static IEnumerable<Statement> TextStatements(AppliedEvent<EditablePage, PageEvent> applied)

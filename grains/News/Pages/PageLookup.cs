@@ -29,7 +29,11 @@ internal sealed class PageLookup(IEventStore store, IReadModel readModel) : ISin
     )
     {
         var files = await FileTables.Find(readModel, page.State.Files, cancellation);
-        return new(id, page.Version, texts, page.State.Changed, page.State.Centre) { Files = files, IsHidden = page.State.IsHidden };
+        return new(id, page.Version, texts, page.State.Changed, page.State.Centre)
+        {
+            Files = files,
+            IsHidden = page.State.IsHidden,
+        };
     }
 
     /// <summary>The versions before a number, newest first.</summary>

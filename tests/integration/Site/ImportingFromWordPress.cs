@@ -189,14 +189,35 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         Assert.Equal(0, report.ImportedPostCount);
         Assert.Equal(
             """
-            post 1 'Kladd': it was not public (draft)
-            post 2 'Hemmelig': it has a password
+            post 1: it was not public (draft)
+            post 2: it has a password
             post 3 'Uten senter': none of its categories is a centre; name the owner with --import-owner
-            post 4 'Til styret': not everybody may have seen what is in [private]
-            post 5 'Til medlemmer': not everybody may have seen it (_members_access_role)
+            post 4: not everybody may have seen what is in [private]
+            post 5: not everybody may have seen it (_members_access_role)
             """,
             string.Join('\n', report.SkippedItemLines)
         );
+    }
+
+    [Fact]
+    public async Task the_import_report_has_no_words_of_a_private_page_its_photo_or_a_form_entry()
+    {
+        const string Menu = """<category domain="nav_menu" nicename="x"><![CDATA[Hovedmeny]]></category>""";
+        var page = _site.Add("Torunn forteller", "Tekst.", "torunn", type: "page", status: "private");
+        _site.Add(
+            "",
+            "",
+            "a",
+            type: "nav_menu_item",
+            more: Menu + WordPressFile.Field("_menu_item_object_id", $"{page}")
+        );
+        _site.Add("Melding fra Torunn", "Tekst.", "melding", type: "flamingo_inbound");
+        _site.AddPicture("2023/05/torunn.jpg", "Torunn", caption: "Torunn på tur", parent: page);
+
+        var report = await Import();
+
+        Assert.Equal(4, report.SkippedItemLines.Length);
+        Assert.DoesNotContain("torunn", string.Join('\n', report.SkippedItemLines), StringComparison.OrdinalIgnoreCase);
     }
 
     [Fact]

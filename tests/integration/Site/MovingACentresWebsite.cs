@@ -172,13 +172,13 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             report.SkippedItemLines,
             message =>
                 Assert.StartsWith(
-                    "post 2 'Ola fortalte': it is not in the export, perhaps because it was deleted, but an earlier import published it at /nyheter/upd-",
+                    "post 2: it is not in the export, perhaps because it was deleted, but an earlier import published it at /nyheter/upd-",
                     message,
                     StringComparison.Ordinal
                 ),
             message =>
                 Assert.StartsWith(
-                    "post 1 'Kari fortalte': it was not public (private), so it is now withdrawn here",
+                    "post 1: it was not public (private), so it is now withdrawn here",
                     message,
                     StringComparison.Ordinal
                 )

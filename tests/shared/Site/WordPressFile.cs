@@ -66,7 +66,7 @@ internal sealed class WordPressFile(string host, string parent = "")
         $"<wp:postmeta><wp:meta_key>{name}</wp:meta_key><wp:meta_value><![CDATA[{value}]]></wp:meta_value></wp:postmeta>";
 
     /// <summary>Adds a picture whose file is to be found under its path in the uploads folder.</summary>
-    public int AddPicture(string path, string alt, string caption = "")
+    public int AddPicture(string path, string alt, string caption = "", int parent = 0)
     {
         var id = ++_last;
         var escapedPath = SecurityElement.Escape(path);
@@ -76,6 +76,7 @@ internal sealed class WordPressFile(string host, string parent = "")
             <item>
               <title>bilde</title><link>https://{host}/?attachment_id={id}</link>
               <wp:post_id>{id}</wp:post_id><wp:status>inherit</wp:status><wp:post_type>attachment</wp:post_type>
+              <wp:post_parent>{parent}</wp:post_parent>
               <excerpt:encoded><![CDATA[{caption}]]></excerpt:encoded>
               <wp:attachment_url><![CDATA[https://{host}/wp-content/uploads/{escapedPath}]]></wp:attachment_url>
               <wp:postmeta><wp:meta_key>_wp_attachment_image_alt</wp:meta_key><wp:meta_value><![CDATA[{alt}]]></wp:meta_value></wp:postmeta>

@@ -87,7 +87,13 @@ public class WritingAPage
     {
         PageRemovals removals = new();
         var events = written.Hide(editor).Events;
-        Transition<EditablePage, PageEvent> hiding = new(written, events, written.With(events[0]), Caller.System, Today: default);
+        Transition<EditablePage, PageEvent> hiding = new(
+            written,
+            events,
+            written.With(events[0]),
+            Caller.System,
+            Today: default
+        );
         var step = Assert.Single(removals.RemovalsIn(hiding));
 
         var decision = removals.DecideRepeatedRemoval(written, step, new("page/g:styret", now));

@@ -137,7 +137,7 @@ public sealed class ReadingAnExport : IDisposable
         var refused = Assert.Throws<SiloRefusedException>(() =>
             Read(text => text[..text.IndexOf("Den andre", StringComparison.Ordinal)])
         );
-        Assert.Contains("after post 1 'Den første'", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("after post 1:", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]

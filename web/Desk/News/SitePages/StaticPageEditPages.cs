@@ -122,7 +122,11 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
                 }
             );
         var mayEdit = mayEditAll || (page?.Centre is { } centre && request.By.MayEditFor(centre));
-        return new(name, others, form) { MayRemove = mayEdit && page is not null && !PageId.Fixed.Contains(id), IsHidden = isHidden };
+        return new(name, others, form)
+        {
+            MayRemove = mayEdit && page is not null && !PageId.Fixed.Contains(id),
+            IsHidden = isHidden,
+        };
     }
 
     private async Task<Outcome<DeskResponse>> SavePage(
