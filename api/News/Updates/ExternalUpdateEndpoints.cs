@@ -85,20 +85,26 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var update = await DeriveUpdateId(owner, externalId, grains, cancellation);
+        var ofErasedId = ErasedExternalId.Parse(externalId) is { } listed
+            ? await grains.NewsImport(owner).GetDerivedId(listed, cancellation)
+            : null;
+        var update = ofErasedId ?? await DeriveUpdateId(owner, externalId, grains, cancellation);
         var outcome = await grains.NewsImport(owner).WithdrawMirroredPost(write.Command, update, cancellation);
         return outcome.ToResult(_ => NoContent.Instance);
     }
 
     private static async Task<ApiResult<ListResponse<ExternalUpdateSummaryResponse>>> List(
         OrganisationId owner,
-        Page page,
+        ExternalUpdateFilter filter,
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        var found = await grains.ExternalUpdateQueries.List(caller, owner, page.After, page.Fetch, cancellation);
+        var page = filter.Page;
+        var found = filter.HasErasedId
+            ? await grains.ExternalUpdateQueries.ListWithErasedId(caller, owner, page.After, page.Fetch, cancellation)
+            : await grains.ExternalUpdateQueries.List(caller, owner, page.After, page.Fetch, cancellation);
         return found.ToResult(allSummaries => page.ToListResponse(allSummaries, it => it.Id.Value, SummaryOf));
     }
 

@@ -48,7 +48,7 @@ internal static class ExternalUpdateOperations
         `originalUrl` identifies the post among those that a source or the WordPress import has brought. Relative links
         in the texts are resolved against it. An erasure of earlier texts or pictures also erases it, and it is then not
         stored again. An `externalId` that is such an address is erased too, unless the update still shows all its words.
-        It still works, but is no longer listed.
+        It still works, but is listed only with `erased=true`.
 
         With `"publish": false`, your own published post is still corrected at once. If you send it under a new id, the
         draft is `ignored`.
@@ -65,6 +65,9 @@ internal static class ExternalUpdateOperations
         A later `PUT` undoes this withdrawal, and no other. An update that staff have edited is withdrawn too, and then
         stays withdrawn. The texts are not erased: staff can still read them. Meanwhile, co-publishers can take their
         names off it, and coordinators their network.
+
+        The list with `erased=true` has a stand-in for each erased `externalId`, which only this operation takes. Send
+        all your posts, and then delete those in that list whose `id` no `PUT` has returned.
         """);
 
     public static ApiRule Uploading => new([PictureOperations.UploadPicture, FileOperations.UploadFile], """

@@ -20,11 +20,20 @@ public sealed class ExternalUpdatesClient
     public Task<Update> GetAsync(string owner, string externalId, CancellationToken cancellationToken = default) =>
         _transport.GetAsync<Update>(PathOf(owner, externalId), cancellationToken);
 
-    /// <summary>All that were sent, also withdrawn ones. You can delete while you iterate.</summary>
+    /// <summary>All with an id that is not erased, also withdrawn ones. You can delete while you iterate.</summary>
     public IAsyncEnumerable<ExternalUpdateSummary> ListAsync(
         string owner,
         CancellationToken cancellationToken = default
     ) => _transport.ListAsync<ExternalUpdateSummary>($"{PathOf(owner)}?limit=100", cancellationToken);
+
+    /// <summary>
+    /// Those whose id is erased. The external id is a stand-in for <see cref="DeleteAsync"/>, and the id is the one that
+    /// <see cref="PutAsync"/> returns.
+    /// </summary>
+    public IAsyncEnumerable<ExternalUpdateSummary> ListErasedAsync(
+        string owner,
+        CancellationToken cancellationToken = default
+    ) => _transport.ListAsync<ExternalUpdateSummary>($"{PathOf(owner)}?erased=true&limit=100", cancellationToken);
 
     /// <summary>Withdraws the update until you send the post again.</summary>
     public Task DeleteAsync(string owner, string externalId, CancellationToken cancellationToken = default) =>

@@ -15,9 +15,14 @@ export class ExternalUpdates {
     return this.transport.versioned("GET", pathOf(owner, externalId), options);
   }
 
-  /** All that were sent, also withdrawn ones. You can delete while you iterate. */
+  /** All with an id that is not erased, also withdrawn ones. You can delete while you iterate. */
   list(owner: string, options?: CallOptions): AsyncIterable<ExternalUpdateSummary> {
     return this.transport.list(path`/v1/external-updates/${owner}`, { limit: 100 }, options);
+  }
+
+  /** Those whose id is erased. `externalId` is a stand-in for `delete`, and `id` is the one that `put` returns. */
+  listErased(owner: string, options?: CallOptions): AsyncIterable<ExternalUpdateSummary> {
+    return this.transport.list(path`/v1/external-updates/${owner}`, { erased: "true", limit: 100 }, options);
   }
 
   /** Withdraws the update until you send the post again. */

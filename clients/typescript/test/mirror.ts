@@ -8,6 +8,7 @@ export async function mirror(client: NetworkClient, owner: string, posts: Post[]
   // An empty list is more often a fault in your website than a website without posts.
   if (posts.length === 0) throw new Error("There is nothing to send, so nothing was withdrawn.");
 
+  const sentUpdates = new Set<string>();
   const failures: string[] = [];
   const report = (id: string) => (error: unknown) => failures.push(`Post ${id}: ${error}`);
 
@@ -19,6 +20,11 @@ export async function mirror(client: NetworkClient, owner: string, posts: Post[]
   // What staff have edited cannot return, so it waits in case it has only got a new id.
   await deleteMissing({ locked: true });
   if (failures.length > 0) throw new Error(failures.join("\n"));
+
+  // A post whose id is erased is known only by its update, so every post must have been sent first.
+  for await (const { externalId, id } of client.externalUpdates.listErased(owner)) {
+    if (!sentUpdates.has(id)) await client.externalUpdates.delete(owner, externalId);
+  }
 
   async function deleteMissing(only: { locked: boolean }) {
     for await (const { externalId, locked } of client.externalUpdates.list(owner)) {
@@ -33,6 +39,7 @@ export async function mirror(client: NetworkClient, owner: string, posts: Post[]
     const texts = [{ language: "nb", title, body }];
     const content = { texts, picture: picture?.id, originalUrl: url, originalDate: date };
     const update = await client.externalUpdates.put(owner, id, content);
+    sentUpdates.add(update.id);
     if (update.result === "ignored") console.warn(`Post ${id} was ignored: see ${update.id}.`);
   }
 }

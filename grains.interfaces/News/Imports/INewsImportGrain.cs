@@ -41,6 +41,12 @@ public interface INewsImportGrain : IGrainWithStringKey
     [Alias("get-external")]
     Task<Outcome<ExternalUpdate>> GetMirroredPost(Caller by, UpdateId update, CancellationToken cancellation);
 
+    /// <summary>
+    /// Returns the id that is derived from an update's current external id; null unless this owner mirrors the update.
+    /// </summary>
+    [Alias("get-derived-id")]
+    Task<UpdateId?> GetDerivedId(UpdateId update, CancellationToken cancellation);
+
     /// <summary>Withdraws a mirrored post with its copies. Idempotent.</summary>
     [Alias("withdraw-at-source")]
     Task<Outcome<UpdateView>> WithdrawMirroredPost(Command command, UpdateId update, CancellationToken cancellation);

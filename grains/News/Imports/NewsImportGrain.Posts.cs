@@ -52,6 +52,18 @@ internal sealed partial class NewsImportGrain
         return new ExternalUpdate(copy.View, copy.IsLockedAgainstMirroring, Result: null);
     }
 
+    public async Task<UpdateId?> GetDerivedId(UpdateId update, CancellationToken cancellation)
+    {
+        var found = await posts.CopiesByDerivedId(Centre, update, cancellation);
+        var copy = found.Find(it => it.Id == update && it.View.Owner == Centre);
+        if (copy?.History.Update.Mirror is not { } mirror)
+        {
+            return null;
+        }
+
+        return mirror.Alias ?? update;
+    }
+
     public async Task<Outcome<UpdateView>> WithdrawMirroredPost(
         Command command,
         UpdateId update,

@@ -216,6 +216,9 @@ internal static class ListRequests
         (typeof(IExternalUpdateQueries), "of an owner", it =>
             it.ExternalUpdateQueries.List(leader, Owner, null, PageSize, none)
         ),
+        (typeof(IExternalUpdateQueries), "with erased ids", it =>
+            it.ExternalUpdateQueries.ListWithErasedId(leader, Owner, null, PageSize, none)
+        ),
         (typeof(IKeyQueries), "all", it => it.KeyQueries.List(Caller.System, "k0500", PageSize, none)),
         (typeof(IKeyQueries), "an organisation's", it =>
             it.KeyQueries.List(reader with { Role = Role.Leader }, null, PageSize, none)

@@ -15,4 +15,14 @@ public interface IExternalUpdateQueries : IGrainWithStringKey
         int limit,
         CancellationToken cancellation
     );
+
+    /// <summary>The same for those whose external id is erased. Each has an <see cref="ErasedExternalId"/>.</summary>
+    [Alias("list-with-erased-id")]
+    Task<Outcome<ImmutableArray<ExternalUpdateSummary>>> ListWithErasedId(
+        Caller by,
+        OrganisationId owner,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    );
 }

@@ -46,16 +46,39 @@ internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExte
               JOIN content c ON c.stream = 'update/u:' || e.id AND c.hash = e.id_hash AND c.body <> ''
             WHERE e.owner = {owner.Value} AND e.id > {after ?? ""} ORDER BY e.id LIMIT {(long)limit}
             """,
-            SummaryOf,
+            row => SummaryOf(row, row.Text("external_id")),
             cancellation
         );
     }
 
-    private static ExternalUpdateSummary SummaryOf(IRow row) =>
-        new(
-            row.Text("external_id"),
-            new UpdateId(row.Text("id")),
-            row.ReadEnum<UpdateState>("state"),
-            row.Bool("locked")
+    public async Task<Outcome<ImmutableArray<ExternalUpdateSummary>>> ListWithErasedId(
+        Caller by,
+        OrganisationId owner,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    )
+    {
+        if (Update.CheckCanMirror(by, owner) is { } refusal)
+        {
+            return refusal;
+        }
+
+        // A merged update is left out, because the response to its post can name another one.
+        return await readModel.Query(
+            $"""
+            SELECT e.id AS id, u.state AS state, e.locked AS locked
+            FROM external_update e JOIN update_row u ON u.id = e.id
+            WHERE e.owner = {owner.Value} AND e.id > {after ?? ""} AND u.state <> 'merged'
+              AND NOT EXISTS (
+                SELECT 1 FROM content c WHERE c.stream = 'update/u:' || e.id AND c.hash = e.id_hash AND c.body <> '')
+            ORDER BY e.id LIMIT {(long)limit}
+            """,
+            row => SummaryOf(row, ErasedExternalId.Format(new UpdateId(row.Text("id")))),
+            cancellation
         );
+    }
+
+    private static ExternalUpdateSummary SummaryOf(IRow row, string externalId) =>
+        new(externalId, new UpdateId(row.Text("id")), row.ReadEnum<UpdateState>("state"), row.Bool("locked"));
 }

@@ -116,6 +116,32 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         Assert.DoesNotContain(tables, it => it.Item2.Contains("navngitt-nordmann", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task a_post_with_an_erased_id_is_deleted_by_its_stand_in_and_only_under_its_owner()
+    {
+        const string slug = "tur-med-navngitt-nordmann";
+        var other = await gateway.CreateCentre();
+        await Send("Quiz");
+        await Send("Først", slug);
+        var corrected = new
+        {
+            texts = Texts("Så"),
+            originalUrl = $"https://senteret.example/{slug}",
+            eraseEarlier = true,
+        };
+        await _program.Put($"{Posts}/{slug}", corrected).IsStatus(200);
+        var sent = await Send("Så", slug);
+
+        var erased = Assert.Single((await _program.Get($"{Posts}?erased=true")).Items);
+        var standIn = erased.GetProperty("externalId").GetString()!;
+        Assert.Equal(sent.Text("id"), erased.GetProperty("id").GetString());
+        Assert.Equal($"erased:{sent.Text("id")}", standIn);
+
+        await gateway.Operator.Delete($"/v1/external-updates/{other}/{Uri.EscapeDataString(standIn)}").IsStatus(404);
+        await _program.Delete($"{Posts}/{Uri.EscapeDataString(standIn)}").IsStatus(204);
+        Assert.Equal(["Quiz"], await Titles());
+    }
+
     /// <summary>These reach all of the SQL.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task mirroring_region_renaming_and_key_rotation_work_on_each_database(DatabaseKind kind) =>

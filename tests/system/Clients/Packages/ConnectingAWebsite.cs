@@ -95,6 +95,18 @@ public class ConnectingAWebsite(Sandbox sandbox)
         await driver(key).Mirror(owner, moved[1..]);
         Assert.Equal(["Sak 2"], await Titles());
 
+        // An erasure takes the id of a post, which the website deletes later.
+        var named = PostOf(7) with { Id = "https://senteret.example/navngitt-nordmann", Image = null };
+        await driver(key).Mirror(owner, [moved[1], named with { Body = "Navngitt Nordmann kom." }]);
+        var corrected = new { texts = ExampleItems.InBokmal(named.Title, named.Body), eraseEarlier = true };
+        var namedPath = $"/v1/external-updates/{owner}/{Uri.EscapeDataString(named.Id)}";
+        await sandbox.Operator.Put(namedPath, corrected).IsStatus(200);
+        await driver(key).Mirror(owner, [moved[1], named]);
+        Assert.Single(await client.ExternalUpdates.ListErasedAsync(owner).ToListAsync());
+        Assert.Equal(["Sak 7", "Sak 2"], await Titles());
+        await driver(key).Mirror(owner, [moved[1]]);
+        Assert.Equal(["Sak 2"], await Titles());
+
         // The website fails, and gives no posts.
         await Assert.ThrowsAnyAsync<Exception>(() => driver(key).Mirror(owner, []));
         Assert.Equal(["Sak 2"], await Titles());

@@ -17,6 +17,7 @@ internal static class NightlyMirror
             throw new InvalidOperationException("There is nothing to send, so nothing was withdrawn.");
         }
 
+        HashSet<string> sentUpdates = [];
         List<string> failures = [];
 
         // Deletions come first, because somebody may have asked for them.
@@ -31,6 +32,15 @@ internal static class NightlyMirror
         if (failures.Count > 0)
         {
             throw new InvalidOperationException(string.Join('\n', failures));
+        }
+
+        // A post whose id is erased is known only by its update, so every post must have been sent first.
+        await foreach (var erased in client.ExternalUpdates.ListErasedAsync(owner))
+        {
+            if (!sentUpdates.Contains(erased.Id))
+            {
+                await client.ExternalUpdates.DeleteAsync(owner, erased.ExternalId);
+            }
         }
 
         async Task DeleteMissing(bool locked)
@@ -57,6 +67,7 @@ internal static class NightlyMirror
                     OriginalDate = post.Date,
                 }
             );
+            sentUpdates.Add(update.Id);
             if (update.Result == "ignored")
             {
                 await Console.Error.WriteLineAsync($"Post {post.Id} was ignored: see {update.Id}.");
