@@ -222,7 +222,7 @@ internal static class ActivityApiRules
             messages that were sent to participants, and earlier versions of its announcement. `PATCH` with
             `eraseEarlier: true` does both in one request, and works even after the activity was held. Both also erase
             its earlier pictures, unless they are used elsewhere. The days of a course that were held at an earlier
-            place then show no place.
+            place then show no place. Such a request can also change `listed` of an activity that was held.
             """
         );
 

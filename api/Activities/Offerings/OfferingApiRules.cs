@@ -12,7 +12,8 @@ internal static class OfferingApiRules
             `publish: true`.
 
             - **States**: an offering goes through `draft` → `published` ↔ `paused`. An offering in any of these states
-              can become `ended`, which is final unless a [program](/docs/external-programme) has deleted it.
+              can become `ended`, which is final unless a [program](/docs/external-programme) has deleted it. It
+              becomes a draft again only if it has sign-ups, and its entry in a followed calendar turns private.
             - **Unchecked**: staff confirm with `POST …/check` that an offering's details are still right. After 180
               days without a confirmation, the offering is hidden from the lists and the centre's calendar.
             - **Members only**: `audience: members` shows the offering only to the organisations that belong to one of

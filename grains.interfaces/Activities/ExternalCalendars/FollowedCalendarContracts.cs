@@ -19,7 +19,8 @@ public enum CalendarRowKind
     Missing,
 
     /// <summary>
-    /// A followed entry that has turned private, but whose item could not be removed. A tick ends it.
+    /// A followed entry that has turned private, and whose item has sign-ups or was held. The item has left all public
+    /// lists, and a tick ends it.
     /// </summary>
     Private,
 

@@ -55,6 +55,13 @@ public interface IOfferingGrain : IHasDeadlines, IRemovableFromNetwork
     [Alias("move")]
     Task<Outcome<OfferingView>> SetState(Command command, OfferingState to, CancellationToken cancellation);
 
+    /// <summary>
+    /// Makes it a draft because its calendar entry is private, or takes that back. Its dates with seats go on, and
+    /// nobody is notified. For the centre's editors. Idempotent.
+    /// </summary>
+    [Alias("set-private")]
+    Task<Refusal?> SetPrivate(Command command, bool isPrivate, CancellationToken cancellation);
+
     /// <summary>Cancels one date, or gives it other times. No other date changes. Idempotent.</summary>
     [Alias("change-date")]
     Task<Outcome<OfferingView>> ChangeDate(Command command, WeeklyException date, CancellationToken cancellation);

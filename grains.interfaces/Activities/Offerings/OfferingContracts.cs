@@ -209,6 +209,10 @@ public sealed partial record OfferingView(
     [Id(1)]
     public bool IsUnconfirmed { get; init; }
 
+    /// <summary>True if it is a draft only because its calendar entry has turned private.</summary>
+    [Id(2)]
+    public bool IsPrivate { get; init; }
+
     /// <summary>What somebody does to take part.</summary>
     public WayToJoin Way =>
         Facts switch

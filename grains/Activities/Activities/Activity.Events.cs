@@ -36,6 +36,7 @@ internal sealed partial record Activity
                     InvitedMembers = OrganiserList.MemberConsentsAfterEdit(changed.Facts.Profile),
                     TimesUnlisted =
                         IsAnnounced && IsListed && changed.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
+                    IsPrivate = changed.Facts.IsUnlisted && (IsPrivate || changed.TurnsPrivate),
                     CourseHistory = Schedule.CourseHistoryAfterChange(
                         changed.Facts.Times,
                         changed.Facts.Programme,

@@ -82,6 +82,10 @@ internal sealed record ActivityChanged(ActivityFacts Facts, SeatRules Rules, Dat
     /// <summary>True if the place is another. The grain sets it; null in events that hold the place itself.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? HasOtherPlace { get; init; }
+
+    /// <summary>True if it becomes unlisted because its calendar entry has turned private.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool TurnsPrivate { get; init; }
 }
 
 internal sealed record OrganisersInvited(ImmutableArray<OrganisationId> Centres) : ActivityEvent;

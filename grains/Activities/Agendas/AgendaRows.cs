@@ -64,11 +64,18 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         CancellationToken cancellation
     ) => LoadOfferings(RestrictToIds($"{PublicOfferings} AND o.state = 'Published'", "o.id", ids), cancellation);
 
-    /// <summary>The published offerings, also those that only members see.</summary>
+    /// <summary>The offerings that take place, also those that only members see, or whose entry is private.</summary>
     public Task<ImmutableArray<OfferingView>> LoadOfferingsOfAnyAudience(
         IReadOnlyCollection<string>? ids,
         CancellationToken cancellation
-    ) => LoadOfferings(RestrictToIds($"{Offerings} WHERE o.state = 'Published'", "o.id", ids), cancellation);
+    )
+    {
+        const string Query = $"""
+            {Offerings}
+            WHERE (o.state = 'Published' OR (o.state = 'Draft' AND o.state_before_private = 'Published'))
+            """;
+        return LoadOfferings(RestrictToIds(Query, "o.id", ids), cancellation);
+    }
 
     /// <summary>The offerings with dropped dates that have not passed, in any state.</summary>
     public async Task<ImmutableArray<PlacedOffering>> LoadOfferingsWithDroppedDates(

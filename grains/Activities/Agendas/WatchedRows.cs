@@ -47,13 +47,16 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         return positions.SingleOrDefault();
     }
 
-    /// <summary>Includes what only the members of a network see.</summary>
+    /// <summary>
+    /// Includes what only the members of a network see, and all private offerings, whose changes are in no log.
+    /// </summary>
     public Task<ImmutableArray<string>> LoadChangedIds(string resource, long after, CancellationToken cancellation) =>
         readModel.Query(
             $"""
             SELECT id FROM change WHERE seq > {after} AND resource || '' = {resource}
             UNION SELECT id FROM member_change
             WHERE network IN (SELECT id FROM network_row) AND seq > {after} AND resource || '' = {resource}
+            UNION SELECT id FROM offering_row WHERE {resource} = 'offering' AND state_before_private IS NOT NULL
             """,
             row => row.Text("id"),
             cancellation

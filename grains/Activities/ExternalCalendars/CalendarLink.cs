@@ -35,7 +35,7 @@ internal sealed record CalendarLink(
     /// <summary>For <see cref="EntryShape.Dated"/>: which date of the series it is.</summary>
     public DateOnly? UsualDay { get; init; }
 
-    /// <summary>The day on which an activity ends. After that, it only follows the entry in turning private.</summary>
+    /// <summary>The day on which an activity ends. After that, it only follows whether the entry is private.</summary>
     public DateOnly? LastDay { get; init; }
 
     /// <summary>The digests of single dates' own titles and places that staff have ticked.</summary>
@@ -49,6 +49,11 @@ internal sealed record CalendarLink(
 
     /// <summary>True if staff let the item stay as it is while its entry is missing.</summary>
     public bool IsKept { get; init; }
+
+    /// <summary>
+    /// True once the item has left the site because its entry is private. Staff may have put it back since.
+    /// </summary>
+    public bool IsPrivate { get; init; }
 
     public static string DigestOf(string? text) => Digest.Of(text ?? "", DigestLength);
 

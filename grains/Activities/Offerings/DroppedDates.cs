@@ -14,6 +14,12 @@ internal static class DroppedDates
 
     public static ImmutableArray<DroppedDate> RecalculateAfterChange(Offering before, Offering after, DateTimeOffset at)
     {
+        // Feeds would show these dates as cancelled, with the title.
+        if (after.StateBeforePrivate is not null)
+        {
+            return [];
+        }
+
         var yesterday = Oslo.DayOf(at).AddDays(-1);
         var next = Enumerable
             .Range(0, DaysAhead)

@@ -44,6 +44,11 @@ internal sealed partial record Offering
     /// <summary>The state from which it ended; null if it has not, or if its texts were erased since.</summary>
     public OfferingState? StateBeforeEnd { get; init; }
 
+    /// <summary>
+    /// The state from which it became a draft, because its calendar entry turned private. It stays if that draft ends.
+    /// </summary>
+    public OfferingState? StateBeforePrivate { get; init; }
+
     /// <summary>True while the calendar that it follows does not confirm it.</summary>
     public bool IsUnconfirmed { get; init; }
 
@@ -298,6 +303,25 @@ internal sealed partial record Offering
         };
     }
 
+    /// <summary>A calendar brings back only what it has made a draft itself.</summary>
+    public Decision<OfferingEvent> SetPrivate(Caller by, bool isPrivate, DateTimeOffset now)
+    {
+        if (CheckIsEditor(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var target = State switch
+        {
+            OfferingState.Published or OfferingState.Paused when isPrivate => OfferingState.Draft,
+            OfferingState.Draft when !isPrivate => StateBeforePrivate,
+            _ => null,
+        };
+        return target is { } state
+            ? new OfferingMoved(state, now) { Sender = ProgrammeSender.Calendar }
+            : Decision.AlreadySo;
+    }
+
     public Decision<OfferingEvent> MarkAsStillCurrent(Caller by, DateOnly today)
     {
         if (CheckEditable(by) is { } refusal)
@@ -429,6 +453,7 @@ internal sealed partial record Offering
                     Changed = moved.At,
                     EndedBy = moved.To == OfferingState.Ended ? moved.Sender : null,
                     StateBeforeEnd = moved.To == OfferingState.Ended ? State : null,
+                    StateBeforePrivate = StateBeforePrivateAfter(moved),
                 }
             ),
             OfferingSent sent => this with { Sent = sent.Sent.ReplaceIn(Sent) },
@@ -458,6 +483,15 @@ internal sealed partial record Offering
 
     public Offering With(ImmutableArray<OfferingEvent> events) =>
         events.Aggregate(this, (state, change) => state.With(change));
+
+    /// <summary>Only <see cref="SetPrivate"/> makes a draft of what is published or paused.</summary>
+    private OfferingState? StateBeforePrivateAfter(OfferingMoved moved) =>
+        moved.To switch
+        {
+            OfferingState.Draft when IsPublishedOrPaused => State,
+            OfferingState.Draft or OfferingState.Ended => StateBeforePrivate,
+            _ => null,
+        };
 
     private Decision<OfferingEvent> WriteIfChanged(OfferingFacts hashed, DateTimeOffset now) =>
         hashed == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, hashed, now);

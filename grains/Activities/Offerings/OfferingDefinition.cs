@@ -41,7 +41,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             OfferingWritten => $"wrote the offering {id}",
             OfferingMoved { To: OfferingState.Published } => $"published the offering {id}",
             OfferingMoved { To: OfferingState.Paused } => $"paused the offering {id}",
-            OfferingMoved { To: OfferingState.Draft } => $"brought back the draft of the offering {id}",
+            OfferingMoved { To: OfferingState.Draft } => $"made the offering {id} a draft again",
             OfferingSent => $"sent how the offering {id} should be",
             OfferingDoubted { IsUnconfirmed: true } => $"marked the offering {id} as not confirmed by its calendar",
             OfferingDoubted => $"marked the offering {id} as confirmed again",
@@ -85,6 +85,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             .. PublicChangeStatements(applied),
             .. HostStatements(applied),
             .. DoubtStatements(applied),
+            .. PrivacyStatements(applied),
             .. after.RemovedFrom.OwnerTaskRows($"offering/v:{id}", id, after.Owner, after.Owner),
             .. SearchDocument.IndexStatementsForChange(
                 $"offering/v:{id}",
@@ -122,6 +123,14 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         applied.Change is OfferingDoubted doubted
             ? [Statement.Of($"UPDATE offering_row SET unconfirmed = {doubted.IsUnconfirmed} WHERE id = {applied.Id}")]
             : [];
+
+    private static IEnumerable<Statement> PrivacyStatements(AppliedEvent<Offering, OfferingEvent> applied)
+    {
+        var state = applied.After.StateBeforePrivate?.ToString();
+        return applied.Before.StateBeforePrivate == applied.After.StateBeforePrivate
+            ? []
+            : [Statement.Of($"UPDATE offering_row SET state_before_private = {state} WHERE id = {applied.Id}")];
+    }
 
     /// <summary>The networks as one text, in which a query finds each; empty for everybody.</summary>
     private static string MemberNetworkIdsAsCsv(Offering offering) =>

@@ -114,6 +114,23 @@ internal sealed partial class OfferingGrain(
         return await Execute(command, it => it.ChangeState(command.By, to, Now), cancellation);
     }
 
+    public async Task<Refusal?> SetPrivate(Command command, bool isPrivate, CancellationToken cancellation)
+    {
+        if (!isPrivate && await lookup.CheckOwnerIsOpen(Committed, cancellation) is { } refusal)
+        {
+            return refusal;
+        }
+
+        // A host gets no notice, because the group still meets in its house.
+        var outcome = await Execute(
+            command,
+            it => it.SetPrivate(command.By, isPrivate, Now),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
+        );
+        return outcome.Refusal;
+    }
+
     public Task<Outcome<OfferingView>> ChangeDate(
         Command command,
         WeeklyException date,

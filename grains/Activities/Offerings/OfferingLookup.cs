@@ -83,6 +83,7 @@ internal sealed class OfferingLookup(
         {
             IsHouseDeclined = offering.DeclinedHost is not null,
             IsUnconfirmed = offering.IsUnconfirmed,
+            IsPrivate = offering is { State: OfferingState.Draft, StateBeforePrivate: not null },
         };
     }
 

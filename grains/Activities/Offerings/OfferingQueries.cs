@@ -154,6 +154,9 @@ internal sealed class OfferingQueries(
             {
                 IsHouseDeclined = row.TextOrNull("declined_house") is not null,
                 IsUnconfirmed = row.Bool("unconfirmed"),
+                IsPrivate =
+                    row.Text("state") == nameof(OfferingState.Draft)
+                    && row.TextOrNull("state_before_private") is not null,
             },
             withFigures ? JournalJson.Read<ImmutableArray<OfferingCount>>(row.Text("counts")) : []
         );

@@ -5,11 +5,12 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
 
-/// <summary>Ended and paused offerings, cancelled dates, and offerings that only members may see from now on.</summary>
+/// <summary>Ended and paused offerings, cancelled dates, and offerings that not everybody may see from now on.</summary>
 internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
 {
     private const string Ended = "ended";
     private const string Paused = "paused";
+    private const string Private = "turned-private";
     private const string MembersOnly = "members-only";
     private const string NetworkRemoved = "network-removed";
 
@@ -22,7 +23,12 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
             .. RemovedNetworks.NewRemovals(before.RemovedFrom, after.RemovedFrom),
             .. PartnerConsents.RemovalsBetween(before.Mentions, after.Mentions),
             .. Removal.RemovalsAndReversalsBetween(EndRemovals(before), EndRemovals(after)),
-            .. Removal.ForFlagChange(Paused, before.State == OfferingState.Paused, after.State == OfferingState.Paused),
+            .. Removal.ForFlagChange(Paused, IsPaused(before), IsPaused(after)),
+            .. Removal.ForFlagChange(
+                Private,
+                before.StateBeforePrivate is not null,
+                after.StateBeforePrivate is not null
+            ),
             .. Removal.RemovalsAndReversalsBetween(MembersOnlyRemovals(before), MembersOnlyRemovals(after)),
             .. ClosedDayRemovals.RemovalsBetween(before.Facts!.Times, after.Facts!.Times, transition.Today),
             .. CancelledTimeRemovals.RemovalsBetween(before.Facts.Times, after.Facts.Times, transition.Today),
@@ -45,6 +51,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
                 when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
                 new OfferingHostAnswered(new OrganisationId(removal.AffectedIdsOrDates), Agrees: false, context.Now),
             Paused => state.ChangeState(Caller.System, OfferingState.Paused, context.Now),
+            Private => state.SetPrivate(Caller.System, isPrivate: true, context.Now),
             MembersOnly => Write(facts with { MembersOf = [.. removal.SubjectParts.Select(it => new NetworkId(it))] }),
             ClosedDayRemovals.Kind => Write(
                 facts with
@@ -66,6 +73,9 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
 
         Decision<OfferingEvent> Write(OfferingFacts changed) => state.ReplaceFacts(Caller.System, changed, context.Now);
     }
+
+    private static bool IsPaused(Offering offering) =>
+        (offering.StateBeforePrivate ?? offering.State) == OfferingState.Paused;
 
     /// <summary>The step names the sender that has ended it, which can still bring it back after a restore.</summary>
     private static Removal[] EndRemovals(Offering offering) =>

@@ -184,6 +184,7 @@ internal static class RestoreStepWording
                 "Old participant links"
             ],
             "ended" => say["Avsluttede tilbud", "Avslutta tilbod", "Ended offerings"],
+            "turned-private" => say["Privat i kalenderen", "Privat i kalenderen", "Private in the calendar"],
             "paused" => say["Tilbud som har pause", "Tilbod som har pause", "Paused offerings"],
             "edited-out" or "edited-out-at-source" => say[
                 "Skjulte tekster, bilder og filer",

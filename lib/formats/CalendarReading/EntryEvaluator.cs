@@ -64,6 +64,7 @@ internal sealed class EntryEvaluator(DateOnly today)
         entry = entry with
         {
             Dates = [.. dates.Select(it => isCancelled ? it with { IsCancelled = true } : it)],
+            PrivateDays = [.. overrides.Where(it => it.Value.Class == PrivateEntries.Class).Select(it => it.Key)],
             IsSeries = master?.RecurrenceRule is not null || usualStarts.Count > 1 || overrides.Count > 0,
             LastDay = lastDay > _latestEnd ? null : lastDay,
             IsCancelled = isCancelled,

@@ -23,6 +23,9 @@ internal sealed record PublishedEntry(string Key, EntryKind Kind, string Title =
     /// <summary>Its dates from today and six months ahead, earliest first, with the cancelled ones.</summary>
     public ImmutableArray<EntryDate> Dates { get; init; } = [];
 
+    /// <summary>The usual days of its single dates that are private, also of past ones.</summary>
+    public ImmutableArray<DateOnly> PrivateDays { get; init; } = [];
+
     /// <summary>True if it has a rule or several dates.</summary>
     public bool IsSeries { get; init; }
 

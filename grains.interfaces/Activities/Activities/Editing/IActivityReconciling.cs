@@ -18,6 +18,13 @@ public interface IActivityReconciling : IGrainWithStringKey
         CancellationToken cancellation
     );
 
+    /// <summary>
+    /// Unlists the activity because its calendar entry is private, or takes that back. Its seats stay, and nobody is
+    /// notified. For the organisers' editors, also after it was held. Idempotent.
+    /// </summary>
+    [Alias("set-private")]
+    Task<Refusal?> SetPrivate(Command command, bool isPrivate, CancellationToken cancellation);
+
     /// <summary>Returns how the activity differs from what is wanted, and changes nothing.</summary>
     [Alias("compare-with-wanted")]
     Task<Outcome<ProgrammeComparison>> PreviewReconciliation(

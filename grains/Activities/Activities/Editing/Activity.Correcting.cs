@@ -60,6 +60,9 @@ internal sealed partial record Activity
             ],
             Meeting = null,
             Welcome = null,
+
+            // Staff still decide who finds what was held.
+            IsUnlisted = false,
         };
 
     public Refusal? CheckTextLimits(ActivityFacts facts) =>

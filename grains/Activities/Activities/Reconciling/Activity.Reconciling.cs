@@ -11,6 +11,23 @@ internal sealed partial record Activity
     /// <summary>The sender that has cancelled it, and may bring it back; null for none.</summary>
     public ProgrammeSender? CancelledBy { get; init; }
 
+    /// <summary>True while it is unlisted only because its calendar entry has turned private.</summary>
+    public bool IsPrivate { get; init; }
+
+    /// <summary>A calendar lists again only what it has unlisted itself.</summary>
+    public Decision<ActivityEvent> SetPrivate(Caller by, bool isPrivate, DateTimeOffset now)
+    {
+        if (CheckIsOrganiser(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var changes = isPrivate ? !Facts!.IsUnlisted : IsPrivate;
+        return changes
+            ? new ActivityChanged(Facts! with { IsUnlisted = isPrivate }, SeatRules, now) { TurnsPrivate = isPrivate }
+            : Decision.AlreadySo;
+    }
+
     public Decision<ActivityEvent> PublishForSender(Caller by, bool announces, DateTimeOffset now) =>
         IsPublic
             ? Decision.AlreadySo

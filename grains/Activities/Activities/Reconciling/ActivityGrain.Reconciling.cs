@@ -31,6 +31,17 @@ internal sealed partial class ActivityGrain : IActivityReconciling
         return reconciler.ResultIfUnchanged() ?? await ChangeAsWanted(command, reconciliation, wanted, cancellation);
     }
 
+    public async Task<Refusal?> SetPrivate(Command command, bool isPrivate, CancellationToken cancellation)
+    {
+        var outcome = await Execute(
+            command,
+            it => it.SetPrivate(command.By, isPrivate, Clock.Now()),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand | CommandOptions.WaitsForOutbox
+        );
+        return outcome.Refusal;
+    }
+
     public async Task<Outcome<ProgrammeComparison>> PreviewReconciliation(
         Caller by,
         Reconciliation reconciliation,

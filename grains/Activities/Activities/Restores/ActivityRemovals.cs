@@ -17,6 +17,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private const string Moved = "moved";
     private const string ClosingApplies = "closing-applies";
     private const string Unlisted = "unlisted";
+    private const string Private = "turned-private";
     private const string OrganiserLeft = "organiser-left";
     private const string OrganiserRemoved = "organiser-removed";
     private const string Uninvited = "organiser-uninvited";
@@ -43,12 +44,12 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 before.HaltState == ActivityHaltState.Postponed,
                 after.HaltState == ActivityHaltState.Postponed
             ),
-            .. Removal.ForFlagChange(Unlisted, before.Facts!.IsUnlisted, after.Facts!.IsUnlisted),
+            .. Removal.RemovalsAndReversalsBetween(UnlistRemovals(before), UnlistRemovals(after)),
             .. RemovalsOfOrganisers(before, after),
             .. Removal.ForListChange(
                 PartnerRemoved,
-                before.Facts.Profile.Partners.Select(PartnerKey),
-                after.Facts.Profile.Partners.Select(PartnerKey)
+                before.Facts!.Profile.Partners.Select(PartnerKey),
+                after.Facts!.Profile.Partners.Select(PartnerKey)
             ),
             .. before.DoorLinkKey is { } door && door != after.DoorLinkKey
                 ? [new(CheckInLinkEnded, door.Id)]
@@ -93,6 +94,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 context.Now
             ),
             Unlisted => Write(facts with { IsUnlisted = true }),
+            Private => state.SetPrivate(Caller.System, isPrivate: true, context.Now),
             PartnerRemoved => Write(facts with { Profile = facts.Profile with { Partners = partners } }),
             OrganiserLeft => state.RepeatOrganiserWithdrawal(
                 new OrganisationId(removal.AffectedIdsOrDates),
@@ -213,6 +215,10 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         facts.Profile.Network is { } network ? [network.Value] : [];
 
     private static string PartnerKey(ActivityPartner partner) => $"{partner.Id},{partner.Role.LowerCaseName()}";
+
+    /// <summary>A calendar has a step of its own, so that it can still list the activity again after a restore.</summary>
+    private static Removal[] UnlistRemovals(Activity activity) =>
+        activity.Facts!.IsUnlisted ? [new(activity.IsPrivate ? Private : Unlisted)] : [];
 
     /// <summary>The step names the sender that has cancelled it, which can still bring it back after a restore.</summary>
     private static Removal[] CancelRemovals(Activity activity) =>

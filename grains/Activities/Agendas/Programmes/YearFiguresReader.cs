@@ -35,7 +35,7 @@ internal sealed class YearFiguresReader(
 
         var visits = await grains.VisitCounts(query.Organisation).Get(by, query.Year, cancellation);
         List<GroupFigures> groups = [];
-        foreach (var offering in items.Offerings.Where(it => it.State != OfferingState.Draft))
+        foreach (var offering in items.Offerings.Where(HasBeenPublished))
         {
             GroupYear group = new(offering, query.Year, byGroup[offering.Id])
             {
@@ -58,6 +58,9 @@ internal sealed class YearFiguresReader(
         return new([.. groups.OrderByDescending(it => it.Visits)], [.. byGroup[null]]) { House = visits.Value };
     }
 
+    private static bool HasBeenPublished(OfferingView offering) =>
+        offering.State != OfferingState.Draft || offering.IsPrivate;
+
     private static ImmutableDictionary<DateOnly, int> MonthlyTotalsOf(OfferingId group, VisitYear? year) =>
         (year?.Counts ?? [])
             .Where(it => it.Tally.Offering == group)
@@ -66,9 +69,7 @@ internal sealed class YearFiguresReader(
     /// <summary>The group to one of whose dates the activity gave seats; null for none.</summary>
     private static OfferingId? OwnGroupOf(ActivityView activity, OwnItems items) =>
         activity is { Starts: not null, Days.IsEmpty: true }
-            ? items
-                .Offerings.FirstOrDefault(it => it.Id == activity.Profile.Offering && it.State != OfferingState.Draft)
-                ?.Id
+            ? items.Offerings.FirstOrDefault(it => it.Id == activity.Profile.Offering && HasBeenPublished(it))?.Id
             : null;
 
     private async Task<List<ActivityFigures>> ReadActivities(

@@ -1,4 +1,5 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
 
 namespace NetworkBackend.ExternalCalendars;
 
@@ -54,7 +55,7 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
         var reading = LinkReading.Of(link, contents);
         if (reading.Presence == LinkPresence.Over)
         {
-            return new(link.Item, link, Proposal: null);
+            return new(link.Item, await FollowPast(reading), Proposal: null);
         }
 
         if (await sender.Get(link) is not { } item)
@@ -63,13 +64,35 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
         }
 
         reading = reading.Observing(item);
-        return reading.Presence == LinkPresence.Present
-            ? await FollowPresent(reading, item)
-            : await FollowAbsent(reading, item);
+        return reading.Presence switch
+        {
+            LinkPresence.Present => await FollowPresent(reading, item),
+            LinkPresence.Private => await FollowPrivate(reading, item),
+            _ => await FollowAbsent(reading, item),
+        };
+    }
+
+    /// <summary>A past activity changes no more, but it returns if its entry is public again.</summary>
+    private async Task<CalendarLink> FollowPast(LinkReading reading)
+    {
+        var link = reading.Link;
+        if (!link.IsPrivate || !reading.IsPastEntryPublic(contents))
+        {
+            return link;
+        }
+
+        await sender.SetUnconfirmed(link, isUnconfirmed: false);
+        return await Reveal(link);
     }
 
     private async Task<FollowedLink> FollowPresent(LinkReading reading, ProgrammeItem item)
     {
+        // A restore hides the item again, but not with its link's note of that.
+        if (reading.Link.IsPrivate || item.IsHidden)
+        {
+            reading = reading with { Link = await Reveal(reading.Link) };
+        }
+
         var followed = await sender.Follow(reading);
         if (!followed.Succeeded)
         {
@@ -91,20 +114,52 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
         return new(item.Id, reading.Followed().Link, row);
     }
 
-    /// <summary>Absence cancels nothing. Only an entry that says it is private takes its item along.</summary>
+    /// <summary>
+    /// Takes the item off the site. If people expect it, or it was held, it is only hidden until staff end it.
+    /// </summary>
+    private async Task<FollowedLink> FollowPrivate(LinkReading reading, ProgrammeItem item)
+    {
+        var link = reading.Link;
+        if (await MayWithdraw(reading) && await sender.Withdraw(link, item))
+        {
+            // What was held keeps its listing through a withdrawal, and so do an offering's dates with seats.
+            await sender.SetPrivate(link, isPrivate: true);
+            return new(item.Id, Link: null, Proposal: null);
+        }
+
+        if (!link.IsPrivate)
+        {
+            var isHidden = await sender.SetPrivate(link, isPrivate: true);
+            reading = reading with { Link = link with { IsPrivate = isHidden, IsKept = false } };
+        }
+        else if (item.Offering is { State: OfferingState.Published })
+        {
+            // Staff have published it again, so its dates with seats return too.
+            await sender.SetPrivate(link, isPrivate: false);
+        }
+
+        return await FollowAbsent(reading, item);
+    }
+
+    private async Task<bool> MayWithdraw(LinkReading reading)
+    {
+        var link = reading.Link;
+        if (link.IsOff || link.IsPrivate)
+        {
+            return link.IsOff;
+        }
+
+        var comparison = await sender.Compare(reading);
+        return !comparison.HasSignUps || link.IsOver(contents.Today);
+    }
+
+    private async Task<CalendarLink> Reveal(CalendarLink link) =>
+        await sender.SetPrivate(link, isPrivate: false) ? link with { IsPrivate = false } : link;
+
+    /// <summary>Absence cancels nothing.</summary>
     private async Task<FollowedLink> FollowAbsent(LinkReading reading, ProgrammeItem item)
     {
         var link = reading.Link;
-        if (reading.Presence == LinkPresence.Private)
-        {
-            var comparison = await sender.Compare(reading);
-            var expectsParticipants = comparison.HasSignUps && !link.IsOff && !link.IsOver(contents.Today);
-            if (!expectsParticipants && await sender.Withdraw(link, item))
-            {
-                return new(item.Id, Link: null, Proposal: null);
-            }
-        }
-
         if (!link.IsKept && !link.IsOff)
         {
             await sender.SetUnconfirmed(link, isUnconfirmed: true);

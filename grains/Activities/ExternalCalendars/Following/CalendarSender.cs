@@ -14,6 +14,7 @@ internal sealed class CalendarSender(IGrainFactory grains, OrganisationId centre
 {
     private const string PrivateReason = "Dette er tatt av programmet.";
     private const int IdLength = 24;
+    private const int ActivitiesAtOnce = 100;
 
     private readonly Reconciliation _unasked = new(centre, ProgrammeSender.Calendar);
 
@@ -108,6 +109,42 @@ internal sealed class CalendarSender(IGrainFactory grains, OrganisationId centre
             ? await WithdrawOffering(link, offering)
             : await WithdrawActivity(link);
         return refusal is null && await Get(link) is { Facts.Title: ErasedTexts.Untitled };
+    }
+
+    /// <summary>Takes an item out of all public lists, or puts it back. An offering takes its dates with seats along.</summary>
+    /// <returns>False if the item has refused.</returns>
+    public async Task<bool> SetPrivate(CalendarLink link, bool isPrivate)
+    {
+        if (link.Shape != EntryShape.Weekly)
+        {
+            return await Activity(link).SetPrivate(NewCommand(by), isPrivate, CancellationToken.None) is null;
+        }
+
+        // An activity refuses only if the centre is merely invited to it.
+        foreach (var id in await ListActivitiesOf(new OfferingId(link.Item)))
+        {
+            await grains.Activity(id).SetPrivate(NewCommand(by), isPrivate, CancellationToken.None);
+        }
+
+        return await Offering(link).SetPrivate(NewCommand(by), isPrivate, CancellationToken.None) is null;
+    }
+
+    private async Task<List<ActivityId>> ListActivitiesOf(OfferingId offering)
+    {
+        ActivityFilter filter = new(centre, Network: null, Kind: null, State: null, From: null, To: null)
+        {
+            Offering = offering,
+        };
+        List<ActivityId> ids = [];
+        ActivityCursor? cursor = null;
+        do
+        {
+            var page = await grains.ActivityQueries.List(by, filter, cursor, ActivitiesAtOnce, CancellationToken.None);
+            ids.AddRange(page.Select(it => it.Id));
+            cursor = page.Length == ActivitiesAtOnce ? new(page[^1].Dated, page[^1].Id) : null;
+        } while (cursor is not null);
+
+        return ids;
     }
 
     private async Task<Refusal?> WithdrawOffering(CalendarLink link, OfferingView offering)

@@ -100,6 +100,14 @@ internal sealed record LinkReading(
         };
     }
 
+    /// <summary>True if the calendar still has the entry of a past activity, and no part of that is private.</summary>
+    public bool IsPastEntryPublic(CalendarContents contents)
+    {
+        var found = Link.Keys.Select(contents.Find).OfType<PublishedEntry>().ToList();
+        return found.Count > 0
+            && found.TrueForAll(it => it.Kind == EntryKind.Readable && CalendarContents.ShapeOf(it) == Link.Shape);
+    }
+
     /// <summary>The reading of entries that no item follows yet, as if staff had ticked them.</summary>
     public static LinkReading OfNewSeries(string item, IEnumerable<PublishedEntry> series, DateOnly today)
     {
@@ -175,9 +183,10 @@ internal sealed record LinkReading(
     {
         var isWhole = Link.Shape == EntryShape.Weekly ? Series.Length == Link.Keys.Length : Date is not null;
         var isPrivate = found.Count > 0 && found.TrueForAll(it => it.Kind == EntryKind.Private);
+        var isDatePrivate = Link.UsualDay is { } day && found.Exists(it => it.PrivateDays.Contains(day));
         return this switch
         {
-            _ when isPrivate || Date is { IsPrivate: true } => LinkPresence.Private,
+            _ when isPrivate || (Date?.IsPrivate ?? isDatePrivate) => LinkPresence.Private,
             _ when Link.IsOver(Today) => LinkPresence.Over,
             _ when isWhole => LinkPresence.Present,
             _ when found.Exists(it => it.Kind == EntryKind.Unreadable) => LinkPresence.Unreadable,

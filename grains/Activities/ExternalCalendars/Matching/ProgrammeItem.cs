@@ -21,6 +21,9 @@ internal sealed record ProgrammeItem(string Id, CalendarFacts Facts)
     /// <summary>The day on which an activity ends; null for an offering.</summary>
     public DateOnly? LastDay => Facts.Dates is [var date] ? LastDayOf(date.Ends) : null;
 
+    /// <summary>True for an unlisted activity, and for an offering that is a draft because its entry was private.</summary>
+    public bool IsHidden => Activity is { IsUnlisted: true } || Offering is { IsPrivate: true };
+
     public int SignUps => Activity?.Pools.Sum(it => it.Taken + it.Offered + it.Waiting) ?? 0;
 
     public static ProgrammeItem Of(OfferingView offering)

@@ -177,6 +177,6 @@ internal sealed class UnfollowedEntries(
             .Where(it => it.TitleDigest == CalendarLink.DigestOf(date.Title))
             .Where(it => date.Place is null || it.PlaceDigest == CalendarLink.DigestOf(date.Place))
             .MaxBy(it => it.UsualDay);
-        return latest is { IsOff: false } ? latest : null;
+        return latest is { IsOff: false, IsPrivate: false } ? latest : null;
     }
 }

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.ExternalCalendars;
@@ -41,6 +42,35 @@ public sealed class PollingACalendar(AgeingSessions gateway)
         await PollAfter(desk, TimeSpan.FromMinutes(30));
         Assert.Equal(["Quiz 0 18 on"], await desk.ReadAgenda());
         Assert.Empty(await desk.ReadTasks());
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task a_held_activity_is_unlisted_while_its_entry_is_private(bool isDateOfSeries)
+    {
+        await using var desk = await CalendarAtDesk.Open(gateway);
+        CalendarEventLines quiz = new("quiz", "Quiz", desk.Monday, 18);
+        var entry = isDateOfSeries ? quiz.With("RRULE:FREQ=DAILY;INTERVAL=9;COUNT=2") : quiz;
+        await desk.FollowAll(entry);
+        var id = await desk.FindItem("Quiz");
+        await PollAfter(desk, Oslo.StartOfNextDay(desk.Monday.AddDays(2)) - gateway.Clock.Now);
+        await gateway.Operator.Post($"/v1/activities/{id}/hold", null, IfMatch.Any).IsStatus(200);
+
+        var privateDate = quiz.Moving(desk.Monday, desk.Monday, 18).With("CLASS:PRIVATE");
+        string[] events = isDateOfSeries ? [entry, privateDate] : [quiz.With("CLASS:PRIVATE")];
+        desk.Serve(events);
+        await PollAfter(desk, TimeSpan.FromHours(1));
+        await PollAfter(desk, TimeSpan.FromHours(1));
+        Assert.DoesNotContain(id, await ListActivityIds(desk));
+
+        desk.Serve(entry);
+        await PollAfter(desk, TimeSpan.FromHours(1));
+        Assert.Contains(id, await ListActivityIds(desk));
+    }
+
+    private async Task<string[]> ListActivityIds(CalendarAtDesk desk)
+    {
+        var list = await gateway.Public.Get($"/v1/activities?centre={desk.Centre}").IsStatus(200);
+        return [.. list.Items.Select(it => it.GetProperty("id").GetString()!)];
     }
 
     private Task PollAfter(CalendarAtDesk desk, TimeSpan time)

@@ -33,9 +33,9 @@ internal static class ExternalCalendarHelp
                     "Nytt namn, ny stad, ein sletta avtale og alt med påmelde gir dykk ei oppgåve. Til de svarar, står det «Ring før du kjem».",
                     "A new name or location, a deleted entry, and anything with sign-ups give you a task. Until you answer, it says ‘Call before you come’."],
                 words[
-                    "Merker dere noe som privat i kalenderen, tar vi det av nettsiden og sletter navnet. Har det påmeldte, eller er det holdt, spør vi dere først.",
-                    "Merkjer de noko som privat i kalenderen, tek vi det av nettsida og slettar namnet. Har det påmelde, eller er det halde, spør vi dykk først.",
-                    "If you mark an entry as private, we take it off the website and erase its name. If it has sign-ups or has been held, we ask you first."]),
+                    "Merker dere noe som privat i kalenderen, tar vi det av nettsiden og sletter navnet. Har det påmeldte, eller er det holdt, tar vi det bare av listene, og de påmeldte beholder plassen.",
+                    "Merkjer de noko som privat i kalenderen, tek vi det av nettsida og slettar namnet. Har det påmelde, eller er det halde, tek vi det berre av listene, og dei påmelde har framleis plass.",
+                    "If you mark an entry as private, we take it off the website and erase its name. If it has sign-ups or has been held, we only unlist it, and participants keep their seats."]),
         ];
     }
 }

@@ -61,9 +61,9 @@ internal static class ExternalCalendarWords
             "Dette har de frå før. Kryss av, så følgjer det kalenderen.",
             "You already have this. Tick it to keep it in step with the calendar."];
         public string TurnedPrivate => words[
-            "Dette er nå privat i kalenderen, men står fortsatt på nettsiden. Er det alt holdt, må du slette navnet på aktivitetens egen side.",
-            "Dette er no privat i kalenderen, men står framleis på nettsida. Er det alt halde, må du slette namnet på sida til aktiviteten.",
-            "This is now private in the calendar, but is still on the website. If it has been held, erase its name on the activity’s own page."];
+            "Dette er nå privat i kalenderen, så vi tok det av listene på nettsiden. De påmeldte beholder plassen hvis du ikke krysser av. Skal alle finne det likevel, velger du det på siden for tilbudet eller aktiviteten. Er det alt holdt, kan du slette navnet der.",
+            "Dette er no privat i kalenderen, så vi tok det av listene på nettsida. Dei påmelde har framleis plass om du ikkje kryssar av. Skal alle finne det likevel, vel du det på sida for tilbodet eller aktiviteten. Er det alt halde, kan du slette namnet der.",
+            "This is now private in the calendar, so we took it off the website’s lists. Participants keep their seats unless you tick it. To make it public anyway, open its own page. If it has been held, you can erase its name there."];
         public string OneSeriesIsMissing => words[
             "Én av seriene står ikke i kalenderen. Uten kryss blir tidene stående.",
             "Éin av seriane står ikkje i kalenderen. Utan kryss blir tidene ståande.",

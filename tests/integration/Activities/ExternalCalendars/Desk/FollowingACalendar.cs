@@ -177,22 +177,6 @@ public sealed class FollowingACalendar(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact, Trait("Size", "rest")]
-    public async Task a_private_entry_with_sign_ups_waits_for_staff()
-    {
-        await _desk.FollowAll(Quiz);
-        await SignUpFor("Quiz");
-
-        await _desk.Change(Quiz.With("CLASS:PRIVATE"));
-
-        Assert.Equal(["Quiz 2 18 ring-first"], await _desk.ReadAgenda());
-        _desk.Staff.Shows("Dette er nå privat i kalenderen");
-
-        await _desk.Save(_ => true);
-
-        Assert.Empty(await _desk.ReadAgenda());
-    }
-
-    [Fact, Trait("Size", "rest")]
     public async Task a_missing_one_of_two_series_starts_unticked_and_keeps_its_times()
     {
         var friday = new CalendarEventLines("friday", "Turgruppe", Monday.AddDays(4), 11);
