@@ -37,7 +37,10 @@ public sealed partial record WantedOffering
     [Id(6)]
     public WantedPeriod? Period { get; init; }
 
-    /// <summary>The day from which other times apply; null for now. Earlier dates keep their times.</summary>
+    /// <summary>
+    /// The day from which other times apply; null for now. Earlier dates keep their times. An offering that is wanted
+    /// as ended, without times, gets the day before as its last one.
+    /// </summary>
     [Id(7)]
     public DateOnly? TimesFrom { get; init; }
 

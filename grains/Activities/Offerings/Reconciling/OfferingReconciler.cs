@@ -29,6 +29,9 @@ internal sealed class OfferingReconciler(
 
     private WantedSchedule Schedule => new(wanted, _sent, now);
 
+    /// <summary>True if it gets a last day instead of ending, so that it meets until then.</summary>
+    private bool EndsLater => Schedule.EndLater(offering.Facts!.Times) is not null;
+
     /// <summary>The state that the sender asks for; null if that is no difference.</summary>
     private OfferingState? TargetState =>
         (wanted.State, offering.State) switch
@@ -125,7 +128,8 @@ internal sealed class OfferingReconciler(
     /// <param name="prepared">The result of <see cref="ToChangedFacts"/>; null if no fact changes.</param>
     public Decision<OfferingEvent> Decide(Caller by, ReconciliationPlan plan, PreparedOffering? prepared)
     {
-        var target = plan.Applied.Contains(ProgrammeField.State) ? TargetState : null;
+        var movesNow = plan.Applied.Contains(ProgrammeField.State) && !EndsLater;
+        var target = movesNow ? TargetState : null;
         var isUnconfirmed = plan.LeavesUnconfirmed(reconciliation, offering.IsUnconfirmed);
         var before = prepared?.StoredFacts!.Times ?? WeeklyTimes.None;
         var after = prepared?.Facts.Times ?? WeeklyTimes.None;
@@ -183,6 +187,11 @@ internal sealed class OfferingReconciler(
         if (fields.Contains(ProgrammeField.Times))
         {
             facts = facts with { Times = Schedule.ApplyTimes(facts.Times, offering.State == OfferingState.Draft) };
+        }
+
+        if (fields.Contains(ProgrammeField.State) && Schedule.EndLater(facts.Times) is { } ending)
+        {
+            facts = facts with { Times = ending };
         }
 
         return fields.Contains(ProgrammeField.Dates) ? facts with { Times = Schedule.ApplyDates(facts.Times) } : facts;

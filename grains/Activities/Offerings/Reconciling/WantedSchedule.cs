@@ -78,6 +78,21 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
         return changed with { Exceptions = [.. exceptions] };
     }
 
+    /// <summary>
+    /// The times of an offering that is ended from a later day. Null if it ends now, or has no times before that day.
+    /// </summary>
+    public WeeklyTimes? EndLater(WeeklyTimes stored)
+    {
+        if (wanted is not { State: WantedState.Ended, Times: null, TimesFrom: { } first } || first <= Today)
+        {
+            return null;
+        }
+
+        var none = stored with { Times = [], Until = first.AddDays(-1) };
+        var ended = WeeklyChanges.ChangeFrom(stored, none, first);
+        return ended.Times.IsEmpty ? null : ended.WithOrphanedDatesDisabled(stored, Today);
+    }
+
     public WeeklyTimes ApplyDates(WeeklyTimes stored)
     {
         if (wanted.Dates is null)

@@ -154,6 +154,47 @@ public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLife
     }
 
     [Fact]
+    public async Task an_ended_group_meets_until_the_chosen_day_and_a_later_list_can_continue_it()
+    {
+        await _desk.Paste($"{Headings}Tur;torsdag 12-14");
+        _desk.Ticks("Middag")[0].IsChecked = true;
+        await _desk.Save(("gjelder-fra", Day(7)));
+        Assert.Equal(["1 11 Tur", "2 15 Middag", "10 12 Tur"], await _desk.Agenda(weeks: 2));
+
+        await _desk.Paste($"{Headings}Middag;onsdag 15-17");
+        await _desk.Editor.Press("Les på nytt", ("gjelder-fra", Day(14)));
+        _desk.Ticks("Middag")[0].IsChecked = true;
+        await _desk.Save();
+
+        Assert.Equal(["16 15 Middag", "17 12 Tur"], await _desk.Agenda(firstWeek: 2));
+    }
+
+    [Fact]
+    public async Task an_ended_group_that_begins_after_the_chosen_day_leaves_the_site()
+    {
+        await _desk.PasteAndSave($"{Headings}Kor;fredag 18-20 fra {Day(14)}");
+
+        await _desk.Paste($"{Headings}Tur;torsdag 12-14\nMiddag;onsdag 15-17");
+        _desk.Ticks("Kor")[0].IsChecked = true;
+        await _desk.Save(("gjelder-fra", Day(7)));
+
+        Assert.Equal(2, (await gateway.Public.Get($"/v1/offerings?centre={_desk.Centre}")).Items.Count());
+    }
+
+    [Fact]
+    public async Task an_emptied_day_ends_no_group()
+    {
+        await _desk.Paste($"{Headings}Tur;torsdag 12-14");
+        _desk.Ticks("Tur")[0].IsChecked = false;
+        _desk.Ticks("Middag")[0].IsChecked = true;
+
+        await _desk.Submit(("gjelder-fra", ""));
+
+        _desk.Editor.Shows("Velg datoen");
+        Assert.Equal(["1 11 Tur", "2 15 Middag"], await _desk.Agenda());
+    }
+
+    [Fact]
     public async Task an_outdated_list_does_not_bring_back_a_group_that_staff_have_ended()
     {
         await gateway.Operator.Post($"{await _desk.GroupPath("Middag")}/end", null, IfMatch.Any).IsStatus(200);

@@ -28,9 +28,9 @@ internal static class ImportHelp
                     $"Radene står under **{words.ChangedRows}**, **{words.NewRows}** eller **{words.UnchangedRows}**. Vi kjenner att grupper på namnet. Ei tom celle endrar ingenting.",
                     $"Each row appears under **{words.ChangedRows}**, **{words.NewRows}** or **{words.UnchangedRows}**. Groups are matched by name. An empty cell changes nothing."],
                 words[
-                    $"Velg når nye tider begynner, og trykk på **{words.UpdateProgramme}**. En gruppe som mangler i lista, blir stående til dere velger **{words.EndMissingRow}**.",
-                    $"Vel når nye tider byrjar, og trykk på **{words.UpdateProgramme}**. Ei gruppe som manglar i lista, blir ståande til de vel **{words.EndMissingRow}**.",
-                    $"Choose when new times start, then press **{words.UpdateProgramme}**. A group that is missing from the list stays until you tick **{words.EndMissingRow}**."],
+                    $"Velg når nye tider begynner, og trykk på **{words.UpdateProgramme}**. En gruppe som mangler i lista, blir stående til dere velger **{words.EndMissingRow}**. Har dere valgt en dato, møtes den fram til da.",
+                    $"Vel når nye tider byrjar, og trykk på **{words.UpdateProgramme}**. Ei gruppe som manglar i lista, blir ståande til de vel **{words.EndMissingRow}**. Har de valt ein dato, møtest ho fram til då.",
+                    $"Choose when new times start, then press **{words.UpdateProgramme}**. A group that is missing from the list stays until you tick **{words.EndMissingRow}**. If you chose a date, it meets until then."],
                 words[
                     "Valgte du feil dato for de nye tidene? Lim inn den samme lista igjen, og velg den riktige.",
                     "Valde du feil dato for dei nye tidene? Lim inn den same lista igjen, og vel den rette.",

@@ -100,7 +100,8 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             return words.NothingToSave;
         }
 
-        if (timesFrom is null && list.TickedLines.Any(it => it.MovesGroup))
+        var needsDay = list.TickedLines.Any(it => it.MovesGroup || it.Preview.Section == PreviewSection.Missing);
+        if (timesFrom is null && needsDay)
         {
             return words.ChooseDayOfNewTimes;
         }

@@ -59,9 +59,13 @@ internal static class ImportWords
         public string NewTimesFrom => words[
             "Fra hvilken dato gjelder de nye tidene?", "Frå kva dato gjeld dei nye tidene?", "When do the new times start?"];
         public string EarlierDatesKeepTimes => words[
-            "Fram til da møtes de faste gruppene som før. Pris og sted endres med en gang.",
-            "Fram til då møtest dei faste gruppene som før. Pris og stad blir endra med ein gong.",
-            "Weekly groups keep their current times until then. Prices and locations change straight away."];
+            "Fram til da møtes de faste gruppene som før, også de du avslutter. Pris og sted endres med en gang.",
+            "Fram til då møtest dei faste gruppene som før, også dei du avsluttar. Pris og stad blir endra med ein gong.",
+            "Weekly groups keep their current times until then, including those you end. Prices and locations change straight away."];
+        public string EndsAtOnce => words[
+            "Dette har ingen faste tider, så «Avslutt» gjelder med en gang.",
+            "Dette har ingen faste tider, så «Avslutt» gjeld med ein gong.",
+            "This has no fixed times, so ‘End’ takes effect straight away."];
         public string ChooseDayOfNewTimes => words[
             "Velg datoen de nye tidene gjelder fra, høyst ett år fram. Vi har ikke lagret noe ennå.",
             "Vel datoen dei nye tidene gjeld frå, høgst eitt år fram. Vi har ikkje lagra noko enno.",

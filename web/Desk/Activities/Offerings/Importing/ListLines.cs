@@ -48,13 +48,15 @@ internal sealed class ListLines(
     }
 
     /// <summary>The lines that offer to end the groups that the list does not name.</summary>
+    /// <param name="chosenDay">The first day without them; null for now.</param>
     public async Task<IEnumerable<ListLine>> DescribeMissing(
         ImmutableArray<OfferingView> groups,
+        DateOnly? chosenDay,
         IOfferingImportGrain import,
         CancellationToken cancellation
     )
     {
-        WantedOffering ended = new() { State = WantedState.Ended };
+        WantedOffering ended = new() { State = WantedState.Ended, TimesFrom = chosenDay };
         ImmutableArray<ListEntry> entries = [.. groups.Select(it => new ListEntry(it.Id.Value, ended, Activity: null))];
         var comparisons = await import.PreviewImport(request.By, entries, cancellation);
         return groups.Zip(entries, comparisons).Select(it => DescribeEnding(it.First, it.Second, it.Third));
@@ -63,11 +65,16 @@ internal sealed class ListLines(
     private ListLine DescribeEnding(OfferingView group, ListEntry entry, Outcome<ProgrammeComparison> comparison)
     {
         var cancelsSeats = group.State == OfferingState.Published && comparison.Value is { HasSignUps: true };
+        string?[] remarks =
+        [
+            cancelsSeats ? Words.DatesWithSignUpFollow : null,
+            group.Facts.Times.Times.IsEmpty ? Words.EndsAtOnce : null,
+        ];
         PreviewRow row = new(PreviewSection.Missing, group.Id.Value, _summaries.TitleOf(group))
         {
             Summary = _summaries.DescribeTimes(WeeklySlots.Latest(group.Facts.Times)),
             HasUncountedSignUps = cancelsSeats,
-            Remarks = cancelsSeats ? [Words.DatesWithSignUpFollow] : [],
+            Remarks = [.. remarks.OfType<string>()],
         };
         return new(row, entry with { Ticked = [ProgrammeField.State] });
     }
