@@ -116,7 +116,7 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
         Press(
             Page.QuerySelectorAll<IHtmlButtonElement>("button")
                 .Where(it => HasLabel(it, button))
-                .OrderBy(it => typed.Count(field => it.Form?.QuerySelector($"[name='{field.Name}']") is null))
+                .OrderBy(it => typed.Count(field => !HasField(it.Form, field.Name)))
                 .FirstOrDefault()
                 ?? throw new InvalidOperationException($"no button '{button}' in {Text}"),
             typed
@@ -142,7 +142,7 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
         ];
         foreach (var (field, value) in typed)
         {
-            Assert.True(form.QuerySelector($"[name='{field}']") is not null, $"no field {field}");
+            Assert.True(HasField(form, field), $"no field {field}");
             fields.RemoveAll(it => it.Name == field);
             fields.AddRange(
                 value is object[] several ? several.Select(it => (field, (object?)it))
@@ -205,6 +205,14 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
             IHtmlTextAreaElement { Name: { } name } text => [(name, text.Value)],
             _ => [],
         };
+
+    /// <summary>A field can stand outside its form, and name it.</summary>
+    private static bool HasField(IHtmlFormElement? form, string name) =>
+        form is not null
+        && (
+            form.QuerySelector($"[name='{name}']") is not null
+            || form.Elements.Any(it => it.GetAttribute("name") == name)
+        );
 
     private static HttpContent Body(string? encoding, List<(string Name, object? Value)> fields)
     {

@@ -27,7 +27,7 @@ public class CommandsPerHandler
         ["PictureUploads.StoreUploads"] = "One for each upload, before the handler. Unused ones expire.",
         ["RegistrationEndpoints.RegisterEachRowInOrder"] = "One for each row. A repeated request adds the rest.",
         ["SignInPages.SignOut"] = "One for each session of the browser, which keeps them until all have ended.",
-        ["TodayPages.Count"] = "One for each head count, so that a refused one does not stop the others.",
+        ["TodayPages.Count"] = "One for the visits and for each head count, so that a refused one does not stop the others.",
 
         // No command is sent: these open pages through the method that also handles forms.
         ["PageWarmUp.RenderDeskOfFirstCentre"] = "Opens a centre's first page, then its news.",

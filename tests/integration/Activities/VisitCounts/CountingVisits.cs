@@ -49,6 +49,31 @@ public sealed class CountingVisits(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task one_button_saves_both_the_visits_and_a_groups_figure()
+    {
+        await _day.AddGroup("Kafé", 12);
+        await _day.SetClockTo(13);
+
+        await Staff.Press("Lagre", (TodaysField, "23"), ("antall", "7"));
+
+        Staff.Shows("7 kom");
+        var year = await gateway.Operator.Get(Visits).IsStatus(200);
+        Assert.Equal(23, year.Json.GetProperty("visits").GetInt32());
+    }
+
+    [Fact]
+    public async Task refused_visits_do_not_stop_a_groups_figure()
+    {
+        await _day.AddGroup("Kafé", 12);
+        await _day.SetClockTo(13);
+
+        await Staff.Press("Lagre", (TodaysField, "-1"), ("antall", "7"));
+
+        Staff.Shows("Besøkene er ikke lagret.");
+        Staff.Shows("7 kom");
+    }
+
+    [Fact]
     public async Task a_colleagues_number_is_replaced_only_after_it_was_shown()
     {
         await _day.SetClockTo(11);

@@ -10,11 +10,17 @@ namespace NetworkBackend.Web.Desk.Agendas;
 /// <param name="Hosted">What others hold in the house today.</param>
 public sealed record TodayModel(TodaysProgramme Programme, ImmutableArray<HostedEntry> Hosted)
 {
+    /// <summary>The id of the one form for all numbers on the page, so that each button saves them all.</summary>
+    public const string CountsFormId = "dagens-tall";
+
     /// <summary>What the site says about the house now; null for a member organisation.</summary>
     public OpeningStatus? Door { get; init; }
 
     /// <summary>Today's visits to the house; null if unknown.</summary>
     public int? Visits { get; init; }
+
+    /// <summary>True if a row of the programme lacks its figure.</summary>
+    public bool AsksForCounts => Programme.Uncounted is not null || Programme.Entries.Any(it => it.Day.NeedsCount);
 
     internal static async Task<TodayModel> Load(DeskRequest request, CancellationToken cancellation)
     {

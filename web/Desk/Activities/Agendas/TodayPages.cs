@@ -5,12 +5,13 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Tasks;
+using NetworkBackend.Web.Desk.VisitCounts;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Agendas;
 
-/// <summary>Takes the numbers of people who came to the rows of the first page's programme.</summary>
+/// <summary>Takes the first page's numbers: the visits to the house, and who came to each row of the programme.</summary>
 internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : IDeskSection
 {
     /// <summary>The field with the id of the group or the activity.</summary>
@@ -26,7 +27,20 @@ internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : ID
     {
         var typed = ReadCounts(request);
         var words = request.Context.Words;
-        List<string> errors = typed.Length == 0 ? [words.NotANumberOfPeople] : [];
+        var hasVisits = !VisitFields.ReadChanges(request).IsEmpty;
+        if (typed.Length == 0 && !hasVisits)
+        {
+            return request.HasField(PeopleField)
+                ? await firstPage.Show(request.WithError(words.NotANumberOfPeople), cancellation)
+                : DeskResponse.Redirect(request.Context.HomePath);
+        }
+
+        List<string> errors = [];
+        if (hasVisits && await VisitWriter.Save(request, cancellation) is { } error)
+        {
+            errors.Add(error);
+        }
+
         foreach (var count in typed)
         {
             var refusal = await StaleWrites.Retry(() => SaveCount(request, count, cancellation));

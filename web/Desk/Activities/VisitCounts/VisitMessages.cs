@@ -9,18 +9,18 @@ internal sealed class VisitMessages : IDeskMessages
     [
         new(
             "visits.out_of_range",
-            "Ingenting er lagret. Skriv et helt tall fra 0 til 100 000, eller la feltet stå tomt.",
-            "Ingenting er lagra. Skriv eit heilt tal frå 0 til 100 000, eller lat feltet stå tomt.",
-            "Nothing has been saved. Enter a whole number from 0 to 100,000, or leave the field empty."),
+            "Besøkene er ikke lagret. Skriv et helt tall fra 0 til 100 000, eller la feltet stå tomt.",
+            "Besøka er ikkje lagra. Skriv eit heilt tal frå 0 til 100 000, eller lat feltet stå tomt.",
+            "The visits have not been saved. Enter a whole number from 0 to 100,000, or leave the field empty."),
         new(
             "visits.too_early",
-            "Ingenting er lagret. Dagen må ha begynt, og måneden må være over.",
-            "Ingenting er lagra. Dagen må ha byrja, og månaden må vere over.",
-            "Nothing has been saved. A day must have begun, and a month must be over."),
+            "Besøkene er ikke lagret. Dagen må ha begynt, og måneden må være over.",
+            "Besøka er ikkje lagra. Dagen må ha byrja, og månaden må vere over.",
+            "The visits have not been saved. A day must have begun, and a month must be over."),
         new(
             "visits.too_old",
-            "Ingenting er lagret. Dere kan bare endre tall for i år og i fjor.",
-            "Ingenting er lagra. De kan berre endre tal for i år og i fjor.",
-            "Nothing has been saved. You can only change figures for this year and last year."),
+            "Besøkene er ikke lagret. Dere kan bare endre tall for i år og i fjor.",
+            "Besøka er ikkje lagra. De kan berre endre tal for i år og i fjor.",
+            "The visits have not been saved. You can only change figures for this year and last year."),
     ];
 }

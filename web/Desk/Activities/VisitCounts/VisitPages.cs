@@ -3,7 +3,6 @@ using NetworkBackend.VisitCounts;
 using NetworkBackend.Web.Desk.Agendas;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
-using NetworkBackend.Web.Desk.Tasks;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.VisitCounts;
@@ -14,31 +13,18 @@ namespace NetworkBackend.Web.Desk.VisitCounts;
 /// <param name="Groups">The weekly groups that can have a total.</param>
 public sealed record VisitMonthModel(VisitTally Month, VisitYear Year, ImmutableArray<OfferingView> Groups);
 
-/// <summary>Takes today's visits to the house, and those of any month.</summary>
-internal sealed class VisitPages(IGrainFactory grains, PageRenderer renderer, TaskPages firstPage) : IDeskSection
+/// <summary>Takes the visits to the house in any month.</summary>
+internal sealed class VisitPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("countTodaysVisits", "POST", DeskLinks.Routes.CountTodaysVisits, Role.Editor, CountToday),
             new("visitsPage", "GET", DeskLinks.Routes.MonthsVisits, Role.Reader, ShowMonth),
             new("countMonthsVisits", "POST", DeskLinks.Routes.MonthsVisits, Role.Editor, CountMonth),
         ];
 
-    private async Task<DeskResponse> CountToday(DeskRequest request, CancellationToken cancellation)
-    {
-        if (VisitFields.ReadChanges(request) is [])
-        {
-            return DeskResponse.Redirect(request.Context.HomePath);
-        }
-
-        return await Save(request, cancellation) is { } error
-            ? await firstPage.Show(request.WithError(error), cancellation)
-            : DeskResponse.Redirect(request.Context.HomePath, OfferingMessages.AttendanceSaved);
-    }
-
     private async Task<DeskResponse> CountMonth(DeskRequest request, CancellationToken cancellation)
     {
-        if (await Save(request, cancellation) is { } error)
+        if (await VisitWriter.Save(request, cancellation) is { } error)
         {
             return await ShowMonth(request.WithError(error), cancellation);
         }
@@ -82,23 +68,5 @@ internal sealed class VisitPages(IGrainFactory grains, PageRenderer renderer, Ta
             && month.First <= today
             ? month
             : new(new DateOnly(today.Year, today.Month, 1), IsMonth: true);
-    }
-
-    /// <summary>Returns why nothing was saved; null if all was.</summary>
-    private async Task<string?> Save(DeskRequest request, CancellationToken cancellation)
-    {
-        var words = request.Context.Words;
-        var changes = VisitFields.ReadChanges(request);
-        var visits = grains.VisitCounts(request.Organisation);
-        var outcome = await visits.RecordCounts(request.CreateCommand(), changes, cancellation);
-        if (outcome.Refusal is not { Kind: RefusalKind.Conflict, Elements: { } overtaken })
-        {
-            return outcome.Succeeded ? null : words.RefusalMessageFor(outcome.Refusal);
-        }
-
-        var tallies = overtaken.Select(it => changes[it].Tally).ToArray();
-        var year = await visits.Get(request.By, tallies[0].First.Year, cancellation);
-        var saved = tallies.Select(it => words.VisitsWereSavedMeanwhile(it, year.Value?.Find(it)));
-        return string.Join(' ', saved.Append(words.SaveVisitsAgain));
     }
 }

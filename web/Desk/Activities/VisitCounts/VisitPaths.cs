@@ -11,8 +11,6 @@ internal static class VisitPaths
 
     extension(DeskLinks links)
     {
-        public string CountTodaysVisits => $"{links.HomePath}/i-dag/innom";
-
         public string MonthsVisits => $"{links.YearFigures}/besok";
 
         public string VisitsInMonth(DateOnly first) =>

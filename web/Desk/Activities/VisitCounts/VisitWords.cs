@@ -42,9 +42,9 @@ internal static class VisitWords
             "Desse tel ikkje med så lenge huset har ein sum for heile månaden.",
             "These are not used while the centre has a total for the whole month."];
         public string SaveVisitsAgain => words[
-            "Ingenting av ditt er lagret. Lagre en gang til for å bruke ditt.",
-            "Ingenting av ditt er lagra. Lagre ein gong til for å bruke ditt.",
-            "Nothing of yours has been saved. Save again to use yours."];
+            "Besøkene du skrev, er ikke lagret. Lagre en gang til for å bruke ditt tall.",
+            "Besøka du skreiv, er ikkje lagra. Lagre ein gong til for å bruke ditt tal.",
+            "The visits that you entered have not been saved. Save again to use your figure."];
 
         public string VisitsInMonthHeading(string month) => words[$"Besøk i {month}", $"Besøk i {month}", $"Visits in {month}"];
 
