@@ -90,7 +90,7 @@ internal static class WeeklyDates
         return (starts, ends > starts ? ends : starts + time.Length);
     }
 
-    private static DateOnly MondayOf(DateOnly day) =>
+    public static DateOnly MondayOf(DateOnly day) =>
         day.AddDays(-(((int)day.DayOfWeek + DaysOfWeek - 1) % DaysOfWeek));
 
     /// <summary>

@@ -25,7 +25,7 @@ public interface IProgrammeQueries : IGrainWithStringKey
 
     /// <summary>Returns the days within about a year that an offering would lose with its planned times.</summary>
     [Alias("days-lost-by")]
-    Task<ImmutableArray<DateOnly>> PreviewLostDays(Caller by, PlannedChange planned, CancellationToken cancellation);
+    Task<ImmutableArray<LostDate>> PreviewLostDays(Caller by, PlannedChange planned, CancellationToken cancellation);
 
     /// <summary>Returns the groups that follow a centre's hours, and have counted people today. For grains.</summary>
     [Alias("visited-groups")]

@@ -1,4 +1,5 @@
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Agendas;
 
@@ -137,4 +138,9 @@ public sealed partial record ProgrammeDifference(ProgrammeField Field, bool IsNe
 /// <param name="Differences">Empty if it is as wanted.</param>
 /// <param name="HasSignUps">True if somebody has a seat, or waits for one, on a coming date.</param>
 [GenerateSerializer, Immutable, Alias("programme-comparison")]
-public sealed partial record ProgrammeComparison(ImmutableArray<ProgrammeDifference> Differences, bool HasSignUps);
+public sealed partial record ProgrammeComparison(ImmutableArray<ProgrammeDifference> Differences, bool HasSignUps)
+{
+    /// <summary>The dates that an offering has, and that the wanted times lack, from whichever day those apply.</summary>
+    [Id(0)]
+    public ImmutableArray<LostDate> LostDates { get; init; } = [];
+}

@@ -82,7 +82,7 @@ internal sealed class ProgrammeQueries(
         return await ToEntries(by, programme, period, cancellation);
     }
 
-    public async Task<ImmutableArray<DateOnly>> PreviewLostDays(
+    public async Task<ImmutableArray<LostDate>> PreviewLostDays(
         Caller by,
         PlannedChange planned,
         CancellationToken cancellation
@@ -100,17 +100,7 @@ internal sealed class ProgrammeQueries(
             return [];
         }
 
-        var now = clock.GetUtcNow();
-        var today = CurrentDay;
-        var before = offering.Facts.Times;
-        var after = (planned.Times with { Exceptions = before.Exceptions }).WithOrphanedDatesDisabled(before, today);
-        return
-        [
-            .. from day in before.ScheduledDaysBetween(today, today.AddDays(DaysAhead))
-            where WeeklyDates.StartAndEndInstants(day.Date, day.Times[^1]).Ends > now
-            where after.ScheduleOn(day.Date).Times.IsEmpty
-            select day.Date,
-        ];
+        return LostDates.Find(offering.Facts, planned.Times, clock.GetUtcNow());
     }
 
     public async Task<ImmutableArray<OfferingId>> ListOfferingsCountedToday(

@@ -43,7 +43,7 @@ internal sealed partial class OfferingGrain
         }
 
         OfferingReconciler reconciler = new(Id, Committed, reconciliation, wanted, Now);
-        return reconciler.CheckCaller(by) ?? reconciler.Compare(stored, await HasSignUps(cancellation));
+        return reconciler.CheckCaller(by) ?? reconciler.Preview(stored, await HasSignUps(cancellation));
     }
 
     private async Task<Outcome<Reconciled>> CreateAsWanted(

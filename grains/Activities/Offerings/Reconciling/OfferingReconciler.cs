@@ -102,6 +102,10 @@ internal sealed class OfferingReconciler(
         return new ProgrammeComparison(state is null ? [.. differences] : [.. differences, state], hasSignUps);
     }
 
+    /// <summary>The comparison with what staff need to know before they tick it.</summary>
+    public Outcome<ProgrammeComparison> Preview(OfferingFacts stored, bool hasSignUps) =>
+        Compare(stored, hasSignUps).Select(it => it with { LostDates = Schedule.FindLostDates(stored) });
+
     /// <summary>Which of the differences are applied, and which wait for staff.</summary>
     public Outcome<ReconciliationPlan> Plan(OfferingFacts stored, bool hasSignUps) =>
         Compare(stored, hasSignUps)

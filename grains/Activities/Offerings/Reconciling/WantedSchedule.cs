@@ -47,6 +47,10 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
         return week.Check();
     }
 
+    /// <summary>The stored dates that the wanted times do not have.</summary>
+    public ImmutableArray<LostDate> FindLostDates(OfferingFacts stored) =>
+        wanted.Times is null ? [] : LostDates.Find(stored, FillOmittedPeriod(stored.Times), now);
+
     /// <summary>The times of a new offering.</summary>
     public WeeklyTimes ToFirstTimes(WeeklyTimes empty)
     {

@@ -140,6 +140,37 @@ public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLife
         Assert.False(Assert.Single(_desk.Ticks("50 kr")).IsChecked);
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task a_new_weekday_names_the_cancellation_and_the_note_that_stay_behind(bool isFromList)
+    {
+        var path = await _desk.GroupPath("Tur");
+        await gateway.Operator.Put($"{path}/dates/{Day(8)}", new { times = Array.Empty<object>() }).IsStatus(200);
+        await gateway.Operator.Put($"{path}/dates/{Day(15)}", new { note = "Ta med niste" }).IsStatus(200);
+
+        if (isFromList)
+        {
+            await _desk.Paste($"{Headings}Tur;torsdag 11-13");
+        }
+        else
+        {
+            await _desk.Editor.Open($"/desk/{_desk.Centre}/tilbud/{path.Split('/')[^1]}");
+            await _desk.Editor.Press("Lagre", ("dag-0", "torsdag"));
+        }
+
+        Assert.Matches($@"nye dagene: {Monday.AddDays(8).Day}\.[^:]+: Avlyst; [^:]+: «Ta med niste»", _desk.Editor.Text);
+    }
+
+    [Fact]
+    public async Task a_new_hour_on_the_same_weekday_leaves_no_cancellation_behind()
+    {
+        var path = await _desk.GroupPath("Tur");
+        await gateway.Operator.Put($"{path}/dates/{Day(8)}", new { times = Array.Empty<object>() }).IsStatus(200);
+
+        await _desk.Paste($"{Headings}Tur;tirsdag 12-14");
+
+        _desk.Editor.ShowsNo("blir ikke flyttet");
+    }
+
     [Fact]
     public async Task a_missing_group_stays_until_staff_end_it()
     {

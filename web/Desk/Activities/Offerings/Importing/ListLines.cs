@@ -164,7 +164,7 @@ internal sealed class ListLines(
         return from difference in comparison.Differences
             group difference by NeedsThought(match, difference) into same
             orderby same.Key
-            select DescribeChanges(match, entry, [.. same], comparison.HasSignUps);
+            select DescribeChanges(match, entry, [.. same], comparison);
     }
 
     private ListLine DescribeUnchanged(ListMatch match, ListEntry entry)
@@ -184,17 +184,20 @@ internal sealed class ListLines(
         ListMatch match,
         ListEntry entry,
         ProgrammeDifference[] differences,
-        bool hasSignUps
+        ProgrammeComparison comparison
     )
     {
+        var hasSignUps = comparison.HasSignUps;
         ImmutableArray<ProgrammeField> fields = [.. differences.Select(it => it.Field)];
         var needsThought = NeedsThought(match, differences[0]);
         var movesPeople = fields.Any(it => it is ProgrammeField.Times or ProgrammeField.Place or ProgrammeField.Format);
         var notifies = movesPeople || (fields.Contains(ProgrammeField.Price) && RaisesPriceOfActivity(match, entry));
         var changesPriceOrPlace = fields.Any(it => it is ProgrammeField.Price or ProgrammeField.Place);
         var signUps = match.Activity?.Pools.Sum(it => it.Taken + it.Offered + it.Waiting) ?? 0;
+        var lostDates = fields.Contains(ProgrammeField.Times) ? comparison.LostDates : [];
         string?[] reasons =
         [
+            Words.DescribeLostCancellationsAndNotes(lostDates, request.Context.Site.Today),
             differences.Any(it => !it.IsNew) ? Words.ChangedSinceLastList : null,
             fields.Contains(ProgrammeField.Place) && WithholdsAddress(match) ? Words.AddressStaysWithheld : null,
             hasSignUps && match.Group is not null ? Words.DatesWithSignUpFollow : null,
