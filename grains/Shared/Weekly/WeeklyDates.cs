@@ -90,8 +90,7 @@ internal static class WeeklyDates
         return (starts, ends > starts ? ends : starts + time.Length);
     }
 
-    public static DateOnly MondayOf(DateOnly day) =>
-        day.AddDays(-(((int)day.DayOfWeek + DaysOfWeek - 1) % DaysOfWeek));
+    public static DateOnly MondayOf(DateOnly day) => day.AddDays(-(((int)day.DayOfWeek + DaysOfWeek - 1) % DaysOfWeek));
 
     /// <summary>
     /// Sorts times, and joins those that overlap or follow each other. Two that last more than 24 hours together follow

@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Lists.Rows;
 using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Lists.Matching;
@@ -15,13 +16,13 @@ internal sealed class StoredProgramme(
     private readonly ILookup<string, OfferingView> _groups = (
         from offering in offerings
         where offering.State != OfferingState.Ended
-        from name in offering.Facts.Texts.Select(it => Names.Normalise(it.Title)).Distinct()
+        from name in offering.Facts.Texts.SelectMany(it => NamesOf(it.Title)).Distinct()
         select (name, offering)
     ).ToLookup(it => it.name, it => it.offering);
 
-    private readonly ILookup<string, ActivityView> _activities = activities.ToLookup(it =>
-        Names.Normalise(it.Profile.Title)
-    );
+    private readonly ILookup<string, ActivityView> _activities = activities
+        .SelectMany(it => NamesOf(it.Profile.Title), (activity, name) => (name, activity))
+        .ToLookup(it => it.name, it => it.activity);
 
     public DateTimeOffset Now => now;
 
@@ -40,13 +41,18 @@ internal sealed class StoredProgramme(
 
     public bool HasEndedGroupNamed(string title) =>
         offerings.Any(it =>
-            it.State == OfferingState.Ended && it.Facts.Texts.Any(text => Names.AreSame(text.Title, title))
+            it.State == OfferingState.Ended
+            && it.Facts.Texts.Any(text => NamesOf(text.Title).Contains(Names.Normalise(title)))
         );
 
     public ActivityView[] ActivitiesNamed(string title) => [.. _activities[Names.Normalise(title)]];
 
     /// <summary>True if it is not over, and is not called off.</summary>
     public bool IsComing(ActivityView activity) => activity.State != ActivityState.Cancelled && !activity.IsOver(now);
+
+    /// <summary>A row loses the conditions after its name, so a stored title is also found without them.</summary>
+    private static IEnumerable<string> NamesOf(string title) =>
+        new[] { title, ListedName.Parse(title).Name }.Select(Names.Normalise).Distinct();
 
     private bool HasRunOut(OfferingView offering) => WeeklySlots.LastDayOf(offering.Facts.Times) < Today;
 }

@@ -19,10 +19,12 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     /// <summary>What a row says in the cells that people can correct.</summary>
     public RowFields CorrectableFieldsOf(ListedRow row)
     {
-        var title = JoinColumnTexts(row, ListColumnMeaning.Title, " ");
+        var listed = NameOf(row);
+        var title = listed.Name;
+        string[] when = [RowScheduleText.ComposeText(table, row, today), .. listed.Period];
         return new(
             title,
-            RowScheduleText.ComposeText(table, row, today),
+            string.Join(", ", when.Where(it => it.Length > 0)),
             JoinColumnTexts(row, ListColumnMeaning.Place),
             JoinColumnTexts(row, ListColumnMeaning.Town),
             JoinColumnTexts(row, ListColumnMeaning.Price),
@@ -64,10 +66,18 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             Date = schedule.Date,
             Address = address,
             HasAudience = audience.Length > 0 && CellTextParser.ParseAudience(audience).IsAll,
-            HasAccess = JoinColumnTexts(row, ListColumnMeaning.Access).Length > 0,
+            HasAccess = AccessTextOf(row, fields).Length > 0,
             IsPlaceUnknown = place.NeedsAnswer,
         };
     }
+
+    private ListedName NameOf(ListedRow row) => ListedName.Parse(JoinColumnTexts(row, ListColumnMeaning.Title, "\n"));
+
+    /// <summary>What the row's own cell says about how people come, or else its name.</summary>
+    private string AccessTextOf(ListedRow row, RowFields fields) =>
+        JoinColumnTexts(row, ListColumnMeaning.Access) is { Length: > 0 } cell
+            ? cell
+            : NameOf(row).Access ?? ListedName.FindAccessPhrase(fields.Title) ?? "";
 
     private ParsedSchedule ReadSchedule(string text, WeeklyTimes? stored)
     {
@@ -230,7 +240,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     private OfferingFacts OfferingFactsOf(ListedRow row, RowFields fields, WeeklyTimes times, OfferingPlace place)
     {
         var (forWhom, isAll) = CellTextParser.ParseAudience(JoinColumnTexts(row, ListColumnMeaning.ForWhom));
-        var (way, isClear) = CellTextParser.ParseAccess(JoinColumnTexts(row, ListColumnMeaning.Access), access);
+        var accessText = AccessTextOf(row, fields);
+        var (way, isClear) = CellTextParser.ParseAccess(accessText, access);
         var price = CellTextParser.NormalisePrice(fields.Price);
         var contact = JoinColumnTexts(row, ListColumnMeaning.Contact);
 
@@ -239,7 +250,7 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         [
             .. table.CellTextsWithMeaning(row, ListColumnMeaning.About).SelectMany(it => it.Split('\n')),
             isAll ? null : $"For: {JoinColumnTexts(row, ListColumnMeaning.ForWhom)}",
-            isClear ? null : $"Påmelding: {JoinColumnTexts(row, ListColumnMeaning.Access)}",
+            isClear ? null : $"Påmelding: {accessText}",
             contact.Length == 0 ? null : $"Kontakt: {contact}",
             price?.Length > MaxPriceLength ? price : null,
         ];

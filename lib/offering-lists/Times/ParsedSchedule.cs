@@ -55,8 +55,8 @@ internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Qu
         RhythmPattern().Match(text) is { Success: true } match ? match.Value : null;
 
     /// <summary>
-    /// The words of a text which say that something is on in some weeks only, such as "uke 2–12" or "12.1–23.3"; null
-    /// if it has none.
+    /// The words of a text which say that something is on in some weeks only, such as "uke 2–12", "12.1–23.3" or
+    /// "fra 4. mai"; null if it has none.
     /// </summary>
     public static string? FindPeriodPhrase(string text) =>
         PeriodPattern().Match(text) is { Success: true } match ? match.Value : null;
@@ -114,6 +114,9 @@ internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Qu
             (?<!(?:hver|kvar|andre)\ )\b(?:uke|veke)(?:ne|\ ?nr\.?)?:?\ ?[0-9]+(?:\ ?[-–]\ ?[0-9]+)?
             |\b[0-9]{1,2}[./](?:0?[1-9]|1[0-2])(?:[./](?:[0-9]{2}){0,2})?\ ?[-–]\ ?[0-9]{1,2}[./](?:0?[1-9]|1[0-2])\b
             |\b[0-9]{1,2}\.?\ ?[-–]\ ?[0-9]{1,2}\.\ ?(?:jan|feb|mars|apr|mai|juni|juli|aug|sep|okt|nov|des)\w*
+            |\b(?:fra|frå|til|og\ med|[ft]\.?o\.?m\.?|start[ea]r|(?:opp)?start|begynner|byrjar|slutt[ea]r|g[ao]ng):?\ (?:\w+dag\ )?(?:den\ )?
+                (?:(?:[0-9]{1,2}\.?\ ?|i\ )(?:jan|feb|mars|apr|mai|juni|juli|aug|sep|okt|nov|des)(?:r?uar|il|ust|t?ember|ober)?\b
+                |[0-9]{1,2}[./](?:[1-9]\b|(?:0[1-9]|1[0-2])[./]))
             """,
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace
     )]

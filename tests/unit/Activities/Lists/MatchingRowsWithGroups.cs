@@ -21,6 +21,7 @@ public class MatchingRowsWithGroups
     [InlineData("Kafé;mandag 10-12", "Kafé;mandag 10-12;Elverum", "WhichNamesake")]
     [InlineData("Kafé;mandag 10-12", "Kafé;mandag 10-12\nKafé;mandag 10-12;Elverum", "2 new")]
     [InlineData("Kafé;mandag 10-12", "Kor;mandag 10-12\nKor;mandag 10-12", "new missing-2")]
+    [InlineData("Kafé;mandag 10-12", "Kafé (påmelding);mandag 10-12", "2")]
     [InlineData("Kafé;mandag 10-12", "Kafé;en gang iblant", "UnknownWord")]
     [InlineData("Kafé;mandag 10-12", "Kafé;mandag 10-12;;;Avlyst", "ChangeOnItsPage missing-2")]
     [InlineData("Kafé;mandag 10-12", "Kafé;20. januar 10-12", "ChangeOnItsPage")]

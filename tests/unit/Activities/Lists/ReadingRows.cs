@@ -243,6 +243,29 @@ public class ReadingRows
     public void a_timetable_item_takes_its_time_from_the_row_or_cell_or_gives_a_question(string rows, string read) =>
         Assert.Equal(read, Previews.Times($"Kl.;Mandag;Tirsdag;Onsdag\n{rows}"));
 
+    [Theory]
+    [InlineData("Musikk, starter 4. februar", "Musikk|2027-02-04||WalkIn")]
+    [InlineData("\"Musikk\nOppstart 4.2.\"", "Musikk|2027-02-04||WalkIn")]
+    [InlineData("Musikk – til 18. mars", "Musikk||2027-03-18|WalkIn")]
+    [InlineData("Sorggruppe (påmelding)", "Sorggruppe|||SignUp")]
+    [InlineData("Tur (rolig, ring først, fra 4. feb)", "Tur (rolig)|2027-02-04||ContactFirst")]
+    [InlineData("Sorggruppe med påmelding", "Sorggruppe med påmelding|||SignUp")]
+    [InlineData("Kafé (uten påmelding)", "Kafé (uten påmelding)|||WalkIn")]
+    [InlineData("Kaffe, prat og vafler", "Kaffe, prat og vafler|||WalkIn")]
+    public void conditions_after_a_name_give_its_period_and_access(string cell, string read)
+    {
+        var row = Assert.Single(Previews.Of($"Kl.;Tirsdag;Onsdag;Torsdag\n14-16;;;{cell}"));
+
+        var facts = row.Facts!;
+        Assert.Equal(read, $"{row.Fields.Title}|{facts.Times.From:O}|{facts.Times.Until:O}|{facts.Access}");
+    }
+
+    [Theory]
+    [InlineData("Musikk fra 4. februar"), InlineData("Musikk (starter i februar)")]
+    [InlineData("Musikk, påmelding til 4. februar"), InlineData("Musikk, siste gang 18.3.")]
+    public void another_date_in_a_name_gives_a_question(string cell) =>
+        Assert.Equal($"{cell} RhythmElsewhere", Previews.Times($"Kl.;Tirsdag;Onsdag;Torsdag\n14-16;;;{cell}"));
+
     [Fact]
     public void an_end_time_taken_from_the_next_timetable_row_gives_a_remark() =>
         Assert.Equal(

@@ -157,7 +157,10 @@ public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLife
             await _desk.Editor.Press("Lagre", ("dag-0", "torsdag"));
         }
 
-        Assert.Matches($@"nye dagene: {Monday.AddDays(8).Day}\.[^:]+: Avlyst; [^:]+: «Ta med niste»", _desk.Editor.Text);
+        Assert.Matches(
+            $@"nye dagene: {Monday.AddDays(8).Day}\.[^:]+: Avlyst; [^:]+: «Ta med niste»",
+            _desk.Editor.Text
+        );
     }
 
     [Fact]

@@ -68,6 +68,10 @@ internal static class ImportHelp
                     "Ei samanslått celle gjeld alle rader og dagar ho dekkjer. Tekst utanfor tabellen blir ikkje publisert.",
                     "A merged cell applies to every row and day that it covers. Text outside the table is not published."],
                 words[
+                    "Står det «Musikk, starter 4. februar» eller «Sorggruppe (påmelding)», leser vi det etter navnet som første dag eller påmelding.",
+                    "Står det «Musikk, startar 4. februar» eller «Sorggruppe (påmelding)», les vi det etter namnet som første dag eller påmelding.",
+                    "In ‘Musikk, starter 4. februar’ or ‘Sorggruppe (påmelding)’, the words after the name are read as the first day or as sign-up."],
+                words[
                     "Mangler årstallet, regner vi med start fra 3 måneder tilbake til 6 måneder fram, og slutt innen 9 måneder.",
                     "Manglar årstalet, reknar vi med start frå 3 månader tilbake til 6 månader fram, og slutt innan 9 månader.",
                     "If a date has no year, we assume that a start date is between 3 months ago and 6 months from now, and that an end date is within 9 months."],

@@ -121,7 +121,12 @@ internal sealed class ListReading(IGrainFactory grains, DeskRequest request)
         ListLines lines = new(request, list.SourceTextDigest, chosenDay ?? suggestedDay, correction, knownPlaces);
         var import = grains.OfferingImport(request.Organisation);
         var listed = await lines.Describe(matches, import, cancellation);
-        var missing = await lines.DescribeMissing([.. matcher.FindMissingGroups(matches)], chosenDay, import, cancellation);
+        var missing = await lines.DescribeMissing(
+            [.. matcher.FindMissingGroups(matches)],
+            chosenDay,
+            import,
+            cancellation
+        );
         ImmutableArray<ListLine> all =
         [
             .. listed,
