@@ -55,7 +55,7 @@ internal static class AgendaApiRules
             | `centre-closed` | `cancelled` | an offering at the centre falls on a day that the centre has closed with an [exception](/docs/centres#putHours) |
             | `centre-closed` | `ring-first` | an exception closes the centre on that day, and the occurrence is either an offering that is held elsewhere or online, or an activity at the centre. A single occurrence that lasts several days keeps this state until the last closed day among them has passed |
             | `shorter-hours` | `ring-first` | the centre has shorter hours that day, and they cut into an occurrence there that starts within the usual hours |
-            | `unconfirmed` | `ring-first` | it follows a calendar that has a change which waits for staff, lacks it, or cannot be read |
+            | `unconfirmed` | `ring-first` | it, or the offering whose date it is, follows a calendar that has a change which waits for staff, lacks it, or cannot be read |
             | `unchecked` | `ring-first` | for 180 days, nobody has confirmed that the offering still takes place. Its dates then appear only on its own page and in its own calendar |
             | `eve` | `ring-first` | it is 24 or 31 December or Easter Saturday, and staff have added neither an exception nor an activity for this date of an offering. Offerings with `holidays: open` stay `on` |
 

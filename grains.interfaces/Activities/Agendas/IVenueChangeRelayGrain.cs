@@ -26,7 +26,17 @@ public sealed partial record WatchedFacts(
     /// <summary>True if only the members of some networks see the offering.</summary>
     [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsForMembers { get; init; }
+
+    /// <summary>The offering's place; null for a house, and in facts that an earlier release has stored.</summary>
+    [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public WatchedPlace? Place { get; init; }
 }
+
+/// <summary>Identifies an offering's place without keeping its texts, which staff may erase.</summary>
+/// <param name="Venue">A digest of each part of the venue between commas, separated by spaces.</param>
+/// <param name="Address">The same for the address and the town.</param>
+[GenerateSerializer, Immutable, Alias("watched-place")]
+public sealed partial record WatchedPlace(string Venue, string Address, bool IsOnline, Location? Location);
 
 /// <summary>A change to a centre's house or to an offering.</summary>
 /// <param name="Centre">The centre, or the offering's owner.</param>
@@ -41,7 +51,12 @@ public sealed partial record WatchedChange(
     WatchedFacts? Before,
     WatchedFacts? After,
     bool IsCorrection = false
-);
+)
+{
+    /// <summary>The offering's new place with its texts; null if it stays where it was.</summary>
+    [Id(0)]
+    public OfferingPlace? NewPlace { get; init; }
+}
 
 /// <summary>Passes changes of houses, names and offerings on to what depends on them. There is one.</summary>
 [Alias("house-watch"), GrainKey('c', "house-watch")]

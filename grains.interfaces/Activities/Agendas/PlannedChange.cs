@@ -16,6 +16,7 @@ namespace NetworkBackend.Agendas;
 /// <param name="GoesOn">True if the offering goes on all the same on these days.</param>
 /// <param name="IsResumed">True if the offering becomes public with these times.</param>
 /// <param name="Price">The offering's new price; empty if it is free.</param>
+/// <param name="Place">The offering's new place.</param>
 [GenerateSerializer, Immutable, Alias("planned-change")]
 public sealed partial record PlannedChange(
     OrganisationId Centre,
@@ -27,7 +28,8 @@ public sealed partial record PlannedChange(
     ImmutableArray<DateOnly>? ClosedDays = null,
     bool GoesOn = false,
     bool IsResumed = false,
-    string? Price = null
+    string? Price = null,
+    OfferingPlace? Place = null
 );
 
 /// <summary>An activity whose participants would be told of a change.</summary>

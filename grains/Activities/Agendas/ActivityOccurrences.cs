@@ -74,6 +74,9 @@ internal sealed class PlacedActivity
     /// <summary>True if its days take the place of dates of an offering.</summary>
     public bool ReplacesOfferingDates => LinkedOffering is not null && Precision == TimePrecision.Exact;
 
+    /// <summary>True if the calendar that it follows, or that its offering follows, may say something else.</summary>
+    public bool IsUnconfirmed => View.Doubts.IsUnconfirmed || LinkedOffering is { IsUnconfirmed: true };
+
     /// <summary>True if all of it is cancelled because its offering has lost the dates.</summary>
     public bool IsCancelledWithOffering =>
         View.State == ActivityState.Cancelled
@@ -246,7 +249,7 @@ internal static class ActivityOccurrences
                 closing.Cause,
                 closing.Reason
             ),
-            _ when view.Doubts.IsUnconfirmed => occurrence.AsRingFirst(OccurrenceCause.Unconfirmed, reason: null),
+            _ when activity.IsUnconfirmed => occurrence.AsRingFirst(OccurrenceCause.Unconfirmed, reason: null),
             _ => occurrence,
         };
     }

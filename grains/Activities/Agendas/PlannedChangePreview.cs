@@ -44,7 +44,12 @@ internal static class PlannedChangePreview
             after = after with { Town = profile.Place, Region = profile.Region, Address = profile.Contact?.Address };
         }
 
-        return new(planned.Centre, planned.Offering, before, after);
+        if (planned.Place is { } place)
+        {
+            after = after with { Place = place.ToWatchedPlace() };
+        }
+
+        return new(planned.Centre, planned.Offering, before, after) { NewPlace = planned.Place };
     }
 
     /// <summary>The facts of now with all times, because new exceptions are compared with the usual ones.</summary>

@@ -258,6 +258,13 @@ internal sealed partial class VenueChangeRelayGrain(
         );
         WatchedChange change = new((after ?? before)!.Centre, offering, before, after, isCorrection);
         var activities = await rows.FindAffectedActivities(change, cancellation);
+        if (offering is { } moved && !activities.IsEmpty && before?.Place != after?.Place)
+        {
+            // Its grain also has the place if the offering was paused while the change was interrupted.
+            var current = await GrainFactory.Offering(moved).Get(Caller.System, cancellation);
+            change = change with { NewPlace = current.Value?.Facts.Place };
+        }
+
         var offerings = await rows.FindAffectedOfferings(change, cancellation);
         if (activities.Length + offerings.Length > 0)
         {

@@ -22,6 +22,7 @@ internal static class WatchedFactsConversion
         {
             Price = PriceComparison.KeepOnlyAmounts(offering.Facts.Price),
             IsForMembers = offering.Facts.MembersOf is [_, ..],
+            Place = offering.Facts.Place.ToWatchedPlace(),
         };
 
     public static CentreWithHours AsCentreWithHours(this WatchedFacts facts)

@@ -24,7 +24,7 @@ internal sealed class ActivityAnnouncer(
     {
         var activity = journal.LastCommit.State;
         var command = AnnouncementLog.CommandForSource(id.Value, $"{version}");
-        var text = await ComposeText(journal.Stream, activity, await DaysInDoubt(id, activity));
+        var text = await ComposeText(journal.Stream, activity, await DaysInDoubt(activity));
         Announcement wantedAnnouncement = new(activity.Owner, text)
         {
             State = UpdateState.Published,
@@ -81,7 +81,7 @@ internal sealed class ActivityAnnouncer(
 
         // Names change without a new version of the activity, and a repetition changes nothing.
         var command = AnnouncementLog.CommandForSource(id.Value, $"{Guid.NewGuid():N}");
-        var inDoubt = await DaysInDoubt(id, activity);
+        var inDoubt = await DaysInDoubt(activity);
         Announcement wantedAnnouncement = new(activity.Owner, await ComposeText(journal.Stream, activity, inDoubt))
         {
             ReplacesEdits = haveDaysChanged && inDoubt.Length > 0,
@@ -147,10 +147,11 @@ internal sealed class ActivityAnnouncer(
         return labels with { Networks = [.. open.Select(it => it.Id)] };
     }
 
-    private async Task<DateOnly[]> DaysInDoubt(ActivityId id, Activity activity)
+    /// <summary>A calendar's doubt is left out, because nothing renews the announcement when it ends.</summary>
+    private async Task<DateOnly[]> DaysInDoubt(Activity activity)
     {
         var sources = await agenda.CurrentDirectory(CancellationToken.None);
-        var placed = sources.ResolvePlace(ActivityViews.Of(id, activity, reason: null, Caller.Public));
+        var placed = activity.ToPlacedActivity(sources.Venues);
         return [.. ActivityOccurrences.DaysInDoubt(placed, clock.Now()).Select(it => it.Day)];
     }
 

@@ -113,7 +113,7 @@ internal sealed record OrganiserCommandChecks(
             );
     }
 
-    private static Decision<ActivityEvent> NotifyMentioned(Activity before, Activity after)
+    public static Decision<ActivityEvent> NotifyMentioned(Activity before, Activity after)
     {
         var namedIds = after.Mentions.OrganisationsToNotify(
             before.MentionedOrganisations,

@@ -4,7 +4,7 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Moves, cancels and restores an activity's coming days with the dates of its offering. Pure.</summary>
+/// <summary>Moves, cancels and restores an activity's coming days with the dates and place of its offering. Pure.</summary>
 /// <param name="reason">What participants read about it.</param>
 /// <param name="droppedDays">The days of a course that were cancelled with the offering, as they would return.</param>
 internal sealed class OfferingFollower(
@@ -26,6 +26,8 @@ internal sealed class OfferingFollower(
     /// </summary>
     public bool IsDuringRestore { get; init; }
 
+    public VenueLookup Venues { get; init; } = VenueLookup.None;
+
     public ImmutableArray<ActivityEvent> Decide(Activity activity)
     {
         var isLinked = change.Offering is not null && activity.Facts?.Profile.Offering == change.Offering;
@@ -35,6 +37,12 @@ internal sealed class OfferingFollower(
         }
 
         var events = FollowDates(activity);
+        var moves = FollowPlace(activity.With(events));
+        if (!moves.IsEmpty)
+        {
+            events = [.. events.Concat(moves).Select(MarkOtherPlace)];
+        }
+
         return IsDuringRestore && !events.IsEmpty ? activity.MarkScheduleLost(now).Events : events;
     }
 
@@ -42,6 +50,9 @@ internal sealed class OfferingFollower(
         decision.Refusal is null ? decision.Events : [];
 
     private static Moment ToMoment(DateTimeOffset instant) => new(instant, Local: null);
+
+    private static ActivityEvent MarkOtherPlace(ActivityEvent followed) =>
+        followed is ActivityReshaped reshaped ? reshaped with { HasOtherPlace = true } : followed;
 
     private ImmutableArray<ActivityEvent> FollowDates(Activity activity)
     {
@@ -67,6 +78,57 @@ internal sealed class OfferingFollower(
         var dates = days.Select(it => it.From).UnionBy(lostEarlier.Values, it => it.Day);
         var stillCancelled = StillCancelled(followed, dates, moved);
         return AttributeToOffering([.. restorations, .. cancellations, .. moves], stillCancelled);
+    }
+
+    /// <summary>A cancelled or postponed activity follows too, because it may return.</summary>
+    private ImmutableArray<ActivityEvent> FollowPlace(Activity activity)
+    {
+        var isToCome =
+            activity.HaltState == ActivityHaltState.Postponed
+            || activity.Schedule.MeetingDays.Any(it => it.Starts > now);
+        if (!isToCome || FollowedPlace.Of(activity.ToPlacedActivity(Venues), change) is not { } place)
+        {
+            return [];
+        }
+
+        ImmutableArray<ActivityEvent> moves = [.. activity.MoveTo(place.Location, place.Line, now)];
+        if (place.Format == activity.Format)
+        {
+            return moves;
+        }
+
+        // Where the format cannot follow, people are asked to ring first until staff have entered the place.
+        var reshapes = ChangeFormat(activity.With(moves), place.Format);
+        return reshapes.IsEmpty
+            ? activity.MarkScheduleLost(now).Events
+            : AttributeToOffering([.. moves, .. reshapes], activity.ScheduleDoubts.CancelledWithOffering ?? []);
+    }
+
+    /// <summary>The number of seats stays. Nothing changes for a halted activity, which a new format would resume.</summary>
+    private ImmutableArray<ActivityEvent> ChangeFormat(Activity activity, ActivityFormat format)
+    {
+        if (activity.HaltState != ActivityHaltState.None)
+        {
+            return [];
+        }
+
+        var seats = activity.CurrentSeatPlan;
+        var shape = ChangeWithReason(Unanswered.Keep);
+        shape =
+            format == ActivityFormat.Digital
+                ? shape with
+                {
+                    To = ActivityShape.Digital,
+                    Digital = seats.Digital ?? seats.Physical,
+                }
+                : shape with
+                {
+                    To = ActivityShape.Physical,
+                    Physical = seats.Digital,
+                };
+        return EventsUnlessRefused(
+            activity.DecideScheduleChange(Caller.System, basedOn: null, shape, reason.Hash, now)
+        );
     }
 
     /// <summary>What staff have cancelled themselves stays cancelled.</summary>

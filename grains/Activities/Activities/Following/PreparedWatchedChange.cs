@@ -27,7 +27,11 @@ internal sealed record PreparedWatchedChange(
 
         var reason = StoredTextFactory.FromBody(ChangeReasons.GeneralIn(activity.Facts.Profile.Language));
         var restorable = Dropped.IsOutdatedBy(activity) ? [] : Dropped.Days;
-        OfferingFollower follower = new(Change, reason, restorable, now) { IsDuringRestore = IsDuringRestore };
+        OfferingFollower follower = new(Change, reason, restorable, now)
+        {
+            IsDuringRestore = IsDuringRestore,
+            Venues = Venues,
+        };
         return activity.OnVenueOrOfferingChanged(Change, Venues, now, follower).Storing(reason);
     }
 }

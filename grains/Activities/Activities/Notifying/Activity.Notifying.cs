@@ -34,7 +34,7 @@ internal sealed partial record Activity
         {
             // Addresses are matched only with those of organisers, so the venue is stored explicitly when its centre
             // stops being an organiser.
-            events.AddRange(after.MoveToVenue(house, Facts.Profile.Place, now));
+            events.AddRange(after.MoveTo(Location.At(house), Facts.Profile.Place, now));
         }
 
         var difference = ScheduleComparison.Compare(
@@ -73,6 +73,7 @@ internal sealed partial record Activity
         List<ActivityEvent> events = [.. follower?.Decide(this) ?? []];
         if (events.Count > 0)
         {
+            events.AddRange(OrganiserCommandChecks.NotifyMentioned(this, With(events)).Events);
             events.AddRange(OrganiserCommandChecks.NotifyHost(this, With(events), now).Events);
         }
 
@@ -85,7 +86,7 @@ internal sealed partial record Activity
             var moved = change.After?.Address is { } address
                 ? CentrePremisesMatching.ReplaceAddress(place, change.Before!.Address!, address)
                 : place;
-            events.AddRange(MoveToVenue(change.Centre, moved, now));
+            events.AddRange(MoveTo(Location.At(change.Centre), moved, now));
         }
 
         events.AddRange(ExemptAttendedDays(later, now));
@@ -269,12 +270,14 @@ internal sealed partial record Activity
     public PlacedActivity ToPlacedActivity(VenueLookup venues)
     {
         var view = ActivityViews.Of(id: default, this, reason: null, Caller.Public);
-        return venues.ResolvePlace(view with { Doubts = view.Doubts with { IsUnconfirmed = false } });
+        var confirmed = view with { Doubts = view.Doubts with { IsUnconfirmed = false } };
+        var offering = venues.FindOffering(view);
+        return new(confirmed, venues.FindCentre, offering is null ? null : offering with { IsUnconfirmed = false });
     }
 
-    private ActivityEvent[] MoveToVenue(OrganisationId house, string? place, DateTimeOffset now)
+    public ActivityEvent[] MoveTo(Location? location, string? place, DateTimeOffset now)
     {
-        var profile = Facts!.Profile with { Location = Location.At(house), Place = place };
+        var profile = Facts!.Profile with { Location = location, Place = place };
         return profile == Facts.Profile ? [] : [new ActivityChanged(Facts with { Profile = profile }, SeatRules, now)];
     }
 

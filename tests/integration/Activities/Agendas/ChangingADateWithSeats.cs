@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Agendas;
+using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Offerings.Desk;
 using static NetworkBackend.Tests.Offerings.Desk.ListDesk;
 
@@ -68,6 +69,45 @@ public sealed class ChangingADateWithSeats(RunningGateway gateway) : IAsyncLifet
         await _desk.Editor.Press("Lagre og gi beskjed");
 
         await AssertAgendaAndNotices(["1 15 Plasser"], notices: 1);
+    }
+
+    [Fact]
+    public async Task a_new_place_by_the_api_moves_the_activity()
+    {
+        var place = new
+        {
+            town = "Elverum",
+            address = "Storgata 9",
+            location = new { kind = "elsewhere" },
+        };
+
+        await Staff.Patch(_group, place, IfMatch.Any).IsStatus(200);
+
+        await AssertAgendaAndNotices(["1 11 Plasser"], notices: 1);
+        Assert.Equal("Storgata 9, Elverum", (await Staff.Get(_activity)).Text("place"));
+    }
+
+    [Fact]
+    public async Task the_form_names_the_participant_before_it_gives_the_activity_another_room()
+    {
+        await _desk.Editor.Open($"/desk/{_desk.Centre}/tilbud/{GroupId}");
+        await _desk.Editor.Press("Lagre", ("hus", "Kjelleren"));
+        _desk.Editor.Shows("Plasser (1)");
+
+        await _desk.Editor.Press("Lagre og gi beskjed");
+
+        await AssertAgendaAndNotices(["1 11 Plasser"], notices: 1);
+        Assert.StartsWith("Kjelleren", (await Staff.Get(_activity)).Text("place"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task the_page_of_the_activity_shows_the_price_of_the_offering()
+    {
+        await Staff.Patch(_group, new { price = "80 kr" }, IfMatch.Any).IsStatus(200);
+
+        using var visitor = await gateway.Visit($"/aktiviteter/{_activity.Split('/')[^1]}");
+
+        visitor.Shows("80 kr");
     }
 
     [Fact]

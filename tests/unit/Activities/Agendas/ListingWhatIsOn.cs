@@ -112,6 +112,17 @@ public class ListingWhatIsOn
     }
 
     [Fact]
+    public void an_activity_is_marked_ring_first_while_its_offering_is_unconfirmed()
+    {
+        var standIn = Course with { Profile = Course.Profile with { Offering = Cafe.Id } };
+        var unconfirmed = Cafe with { IsUnconfirmed = true };
+
+        var occurrence = Assert.Single(Listed(new(Tuesday, Tuesday), Centre, [unconfirmed], standIn));
+
+        Assert.Equal((OccurrenceState.RingFirst, OccurrenceCause.Unconfirmed), (occurrence.State, occurrence.Cause));
+    }
+
+    [Fact]
     public void the_next_date_is_found_for_an_offering_that_begins_in_two_years()
     {
         var later = Cafe.With(it => it with { From = new(2029, 1, 2) });

@@ -141,7 +141,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         var times = facts.Times with { Exceptions = before.Facts.Times.Exceptions };
-        PlannedChange planned = new(before.Owner, before.Id, times, Price: facts.Price ?? "");
+        var place = facts.Place with { Location = facts.Place.Location ?? before.Facts.Place.Location };
+        PlannedChange planned = new(before.Owner, before.Id, times, Price: facts.Price ?? "", Place: place);
         var days = await grains.ProgrammeQueries.PreviewLostDays(request.By, planned, cancellation);
         if (days.IsEmpty)
         {

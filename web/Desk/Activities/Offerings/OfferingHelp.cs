@@ -44,7 +44,11 @@ internal static class OfferingHelp
                 words[
                     "En dato med påmelding blir flyttet og avlyst sammen med tilbudet, og de påmeldte skal få beskjed. Angrer du, kommer den tilbake.",
                     "Ein dato med påmelding blir flytta og avlyst saman med tilbodet, og dei påmelde skal få beskjed. Angrar du, kjem han tilbake.",
-                    "A date with sign-up is moved or cancelled along with the offering, and its participants are notified. If you undo that, it returns."]),
+                    "A date with sign-up is moved or cancelled along with the offering, and its participants are notified. If you undo that, it returns."],
+                words[
+                    "Den følger også med til et nytt sted, hvis dere ikke har gitt den et eget. Tittelen endrer du på selve datoen.",
+                    "Han følgjer òg med til ein ny stad, om de ikkje har gitt han ein eigen. Tittelen endrar du på sjølve datoen.",
+                    "It also follows to a new location, unless you have given it one of its own. To change its title, edit the date itself."]),
             new(words["Holde lista riktig", "Halde lista rett", "Keep your offerings up to date"],
                 words[
                     "Etter 90 dager spør vi om det fortsatt stemmer. Uten svar forsvinner tilbudet fra listene etter 180 dager.",

@@ -172,6 +172,7 @@ public sealed class FollowingACalendar(RunningGateway gateway) : IAsyncLifetime
 
         await _desk.Change((Walk with { Hour = 14 }).Weekly());
 
+        Assert.Contains("Fjellvandring 0 11 ring-first", await _desk.ReadAgenda());
         _desk.Staff.Shows("de påmeldte skal få beskjed");
         _desk.Staff.ShowsNo("Ingen får e-post");
     }

@@ -16,7 +16,7 @@ public sealed record ChangeQuestion(string FormPath, ImmutableArray<AffectedPeop
     internal const string Answer = "varsle",
         Correction = "retting";
 
-    /// <summary>True if an offering's dates or price change, which their activities follow.</summary>
+    /// <summary>True if an offering's dates, place or price change, which their activities follow.</summary>
     internal bool IsAboutOffering { get; init; }
 
     internal ScheduleAspects ChangedAspects =>

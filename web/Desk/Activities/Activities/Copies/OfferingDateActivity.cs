@@ -49,7 +49,7 @@ internal static class OfferingDateActivity
             ("om", text?.Body),
             ("fra", Field.FormatLocalTime(occurrence?.Starts)),
             ("til", Field.FormatLocalTime(occurrence?.Ends)),
-            ("sted", string.Join(", ", new[] { place.Venue, place.Address ?? place.Town }.OfType<string>())),
+            ("sted", place.ToActivityLine() ?? ""),
             (LocationField.Name, place.Town is null ? LocationField.Online : LocationField.ToFormValue(place.Location)),
             ("adgang", nameof(OfferingAccess.SignUp)),
         ];

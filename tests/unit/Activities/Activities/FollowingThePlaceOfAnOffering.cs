@@ -1,0 +1,145 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
+using NetworkBackend.Shared.Texts;
+using NetworkBackend.Weekly;
+using static NetworkBackend.Tests.Activities.Example;
+
+namespace NetworkBackend.Tests.Activities;
+
+/// <summary>A group meets at the library on Tuesdays. One person has a seat on one of its dates.</summary>
+public class FollowingThePlaceOfAnOffering
+{
+    private const string AtLibrary = "Biblioteket, Storgata 1, Hamar";
+
+    private static readonly OfferingId group = new("off-aaaaaaaa");
+    private static readonly WeeklyTimes tuesdays = new([new([DayOfWeek.Tuesday], new(9, 0), new(16, 0))], []);
+    private static readonly OfferingPlace library = new("Hamar", "Biblioteket", "Storgata 1", [], Location.Elsewhere);
+    private static readonly OfferingPlace park = library with { Venue = null, Address = "Parkgata 2" };
+    private static readonly OfferingPlace house = new("Hamar", "Stua", "Prøvegata 3", [], Location.At(Sagatun));
+    private static readonly OfferingPlace online = new(Town: null, Venue: null, Address: null, Facilities: []);
+    private static readonly Activity date = WithSeat(AtLibrary, Location.Elsewhere);
+
+    [Theory]
+    [InlineData("Hamar", "Biblioteket", "Parkgata 2", "Biblioteket, Parkgata 2, Hamar")]
+    [InlineData("Hamar", "Kafeen", "Storgata 1, 2317 Hamar", "Kafeen, Storgata 1, 2317 Hamar")]
+    [InlineData("Elverum", "Biblioteket", "Storgata 1", "Biblioteket, Storgata 1, Elverum")]
+    [InlineData("Hamar", null, null, "Hamar")]
+    public void a_new_or_withheld_place_moves_the_date_and_notifies_once(
+        string town,
+        string? venue,
+        string? address,
+        string expected
+    )
+    {
+        var change = Move(library, library with { Town = town, Venue = venue, Address = address });
+
+        var decision = Decide(date, change);
+
+        Assert.Equal(expected, date.After(decision).Facts!.Profile.Place);
+        Assert.Equal(ScheduleAspects.Place, Assert.Single(decision.Events.OfType<ParticipantsNotified>()).Aspects);
+        Assert.Empty(Decide(date.After(decision), change).Events);
+    }
+
+    [Theory]
+    [InlineData("Biblioteket, Storgata 1", true)]
+    [InlineData("storgata 1, 2317 Hamar", true)]
+    [InlineData("Kafeen, Storgata 1, Hamar", false)]
+    [InlineData("Biblioteket, Storgata 1, Elverum", false)]
+    public void only_a_date_without_a_place_of_its_own_follows(string line, bool follows)
+    {
+        var activity = WithSeat(line, Location.Elsewhere);
+
+        var followed = activity.After(Decide(activity, Move(library, park)));
+
+        Assert.Equal(follows ? "Parkgata 2, Hamar" : line, followed.Facts!.Profile.Place);
+    }
+
+    [Fact]
+    public void a_date_that_staff_have_moved_into_the_house_stays() =>
+        Assert.Empty(Decide(WithSeat(line: null, Location.At(Sagatun)), Move(library, park)).Events);
+
+    [Fact]
+    public void the_date_follows_into_a_house_and_out_again()
+    {
+        var inHouse = date.After(Decide(date, Move(library, house)));
+        var back = inHouse.After(Decide(inHouse, Move(house, library)));
+
+        Assert.Equal("Stua, Prøvegata 3", inHouse.Facts!.Profile.Place);
+        Assert.Equal(Location.At(Sagatun), inHouse.Facts.Profile.Location);
+        Assert.Equal(date.Facts!.Profile, back.Facts!.Profile);
+    }
+
+    [Fact]
+    public void the_new_address_of_a_house_is_not_passed_on_twice()
+    {
+        var change = Move(house, house with { Address = "Nygata 4" });
+
+        Assert.Empty(Decide(WithSeat("Stua", Location.At(Sagatun)), change).Events);
+    }
+
+    [Fact]
+    public void the_date_goes_online_and_back_with_its_seats()
+    {
+        var decision = Decide(date, Move(library, online));
+        var digital = date.After(decision);
+        var back = digital.After(Decide(digital, Move(online, park)));
+
+        Assert.Equal(ActivityFormat.Digital, digital.Format);
+        Assert.Single(decision.Events.OfType<ParticipantsNotified>());
+        Assert.Equal(ActivityFormat.Physical, back.Format);
+        Assert.Equal("Parkgata 2, Hamar", back.Facts!.Profile.Place);
+        Assert.Equal(250, back.CurrentSeatPlan.Physical!.Capacity);
+    }
+
+    [Fact]
+    public void a_cancelled_date_follows_without_a_notice()
+    {
+        var cancelled = date.Halted(ActivityShape.Cancelled);
+
+        var decision = Decide(cancelled, Move(library, park));
+
+        Assert.Equal("Parkgata 2, Hamar", cancelled.After(decision).Facts!.Profile.Place);
+        Assert.Empty(decision.Events.OfType<ParticipantsNotified>());
+    }
+
+    [Fact]
+    public void a_cancelled_date_stays_cancelled_and_is_in_doubt_when_the_offering_goes_online()
+    {
+        var cancelled = date.Halted(ActivityShape.Cancelled);
+
+        Assert.IsType<ScheduleLost>(Assert.Single(Decide(cancelled, Move(library, online)).Events));
+    }
+
+    [Fact]
+    public void a_date_that_has_begun_stays() =>
+        Assert.Empty(Decide(date, Move(library, park), Starts.AddMinutes(5)).Events);
+
+    [Fact]
+    public void a_listed_date_does_not_publish_the_address_of_an_offering_for_members()
+    {
+        var change = Move(library, park) with { After = Facts(park) with { IsForMembers = true } };
+
+        Assert.Equal("Hamar", date.After(Decide(date, change)).Facts!.Profile.Place);
+    }
+
+    private static WatchedFacts Facts(OfferingPlace place) => new(Sagatun, tuesdays) { Place = place.ToWatchedPlace() };
+
+    private static WatchedChange Move(OfferingPlace from, OfferingPlace to) =>
+        new(Sagatun, group, Facts(from), Facts(to)) { NewPlace = to };
+
+    private static Activity WithSeat(string? line, Location location)
+    {
+        var profile = Profile with { Offering = group, Place = line, Location = location };
+        return Propose(Conference with { Profile = profile })
+            .After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon))
+            .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon))
+            .RegisterEach(1);
+    }
+
+    private static Decision<ActivityEvent> Decide(Activity activity, WatchedChange change, DateTimeOffset? now = null)
+    {
+        OfferingFollower follower = new(change, StoredTextFactory.FromBody("Endret"), droppedDays: [], now ?? Noon);
+        return activity.OnVenueOrOfferingChanged(change, VenueLookup.None, now ?? Noon, follower);
+    }
+}
