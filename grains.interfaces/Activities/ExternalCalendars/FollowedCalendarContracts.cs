@@ -1,4 +1,5 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.ExternalCalendars;
@@ -53,6 +54,10 @@ public sealed partial record CalendarFacts(string Title, string? Place)
     /// <summary>True if it has ended or is cancelled.</summary>
     [Id(2)]
     public bool IsOff { get; init; }
+
+    /// <summary>The lines about an offering's single dates, earliest first.</summary>
+    [Id(3)]
+    public ImmutableArray<DateNote> Notes { get; init; } = [];
 }
 
 /// <summary>One line of a calendar's preview.</summary>

@@ -30,7 +30,7 @@ public enum ProgrammeField
     /// <summary>An offering's weekly times with their period, or an activity's start, end and sessions.</summary>
     Times,
 
-    /// <summary>The single dates of an offering that are cancelled or have other times.</summary>
+    /// <summary>The single dates of an offering that are cancelled, or have other times or a note.</summary>
     Dates,
     Holidays,
     Place,

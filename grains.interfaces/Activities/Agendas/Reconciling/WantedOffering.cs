@@ -98,6 +98,13 @@ public sealed partial record WantedOffering
     /// <summary>A new offering is published by default.</summary>
     [Id(22)]
     public WantedState? State { get; init; }
+
+    /// <summary>
+    /// All of the sender's lines about coming dates, said only with <see cref="Dates"/>. A new one replaces that day's
+    /// line, and one that it no longer lists is erased.
+    /// </summary>
+    [Id(23)]
+    public ImmutableArray<DateNote> Notes { get; init; } = [];
 }
 
 /// <summary>The days between which weekly times apply.</summary>

@@ -24,6 +24,9 @@ internal sealed record SentProgramme(ProgrammeSender Sender)
     /// <summary>The days of an activity's sessions; null if it has sent no times.</summary>
     public ImmutableArray<DateOnly>? Days { get; init; }
 
+    /// <summary>Its lines about an offering's single dates.</summary>
+    public ImmutableArray<NoteDigest> Notes { get; init; } = [];
+
     /// <summary>What a sender has said; nothing if it is not among them.</summary>
     public static SentProgramme Of(ProgrammeSender sender, ImmutableArray<SentProgramme> all) =>
         all.FirstOrDefault(it => it.Sender == sender) ?? new(sender);
@@ -53,3 +56,6 @@ internal sealed record SentProgramme(ProgrammeSender Sender)
 
 /// <summary>The digest of a value that a sender has given a field.</summary>
 internal sealed record FieldDigest(ProgrammeField Field, string Digest);
+
+/// <summary>The digest of a line that a sender has given a date.</summary>
+internal sealed record NoteDigest(DateOnly Day, string Digest);

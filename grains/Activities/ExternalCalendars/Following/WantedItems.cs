@@ -31,6 +31,7 @@ internal static class WantedItems
             Times = week.Times,
             Period = new(From: null, Until: null),
             Dates = reading.IsCancelled ? null : week.Exceptions,
+            Notes = reading.PlaceNotes,
             State = StateOf(reading),
         };
     }

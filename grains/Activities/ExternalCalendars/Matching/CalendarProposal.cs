@@ -14,6 +14,11 @@ internal sealed record CalendarProposal(
     /// <summary>True if it is about entries that no item follows.</summary>
     public bool IsOffer => Row.Kind is CalendarRowKind.New or CalendarRowKind.Existing || Readings.IsEmpty;
 
+    /// <summary>True if a tick publishes the place of the item, or of one of its dates.</summary>
+    private bool PublishesPlace =>
+        Row.Fields.Contains(ProgrammeField.Place)
+        || (Row.Fields.Contains(ProgrammeField.Dates) && Row.InCalendar!.Notes.Except(Row.InProgramme!.Notes).Any());
+
     /// <summary>The row of a followed entry; null if its item is off and nothing waits.</summary>
     /// <param name="comparison">Of the item with what the calendar would send after a tick.</param>
     public static CalendarProposal? ForLink(LinkReading reading, ProgrammeItem item, ProgrammeComparison comparison)
@@ -69,7 +74,7 @@ internal sealed record CalendarProposal(
             {
                 HasSignUps = comparison.HasSignUps,
                 SignUps = item.SignUps,
-                MayRevealPlace = item.WithholdsAddress && Row.Fields.Contains(ProgrammeField.Place),
+                MayRevealPlace = item.WithholdsAddress && PublishesPlace,
             },
         };
 

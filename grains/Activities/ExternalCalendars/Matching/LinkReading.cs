@@ -1,5 +1,6 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Formats.CalendarReading;
+using NetworkBackend.Offerings;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.ExternalCalendars;
@@ -74,6 +75,9 @@ internal sealed record LinkReading(
             return new(SeriesTimes.TimesOf(held, Today), SeriesTimes.ExceptionsOf(held, Link.PublishedNotes, Today));
         }
     }
+
+    /// <summary>The places of an offering's single dates that staff have ticked.</summary>
+    public ImmutableArray<DateNote> PlaceNotes => SeriesTimes.PlaceNotesOf(Series, Link.PublishedNotes, Today);
 
     private IEnumerable<string> NoteDigests => SeriesTimes.NotesOf(Series, Today).Select(it => it.Digest);
 
@@ -177,6 +181,7 @@ internal sealed record LinkReading(
             Week = Link.Shape == EntryShape.Weekly ? Week : null,
             Dates = Date is null ? [] : [new(Date.Starts, Date.Ends, Date.IsWholeDays)],
             IsOff = IsCancelled,
+            Notes = PlaceNotes,
         };
 
     private LinkPresence PresenceAmong(List<PublishedEntry> found)

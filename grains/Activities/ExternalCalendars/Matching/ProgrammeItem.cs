@@ -32,6 +32,7 @@ internal sealed record ProgrammeItem(string Id, CalendarFacts Facts)
         CalendarFacts facts = new(offering.Facts.Texts.FirstOrDefault()?.Title ?? "", place.Venue)
         {
             Week = offering.Facts.Times,
+            Notes = offering.Facts.Notes,
             IsOff = offering.State == OfferingState.Ended,
         };
         return new(offering.Id.Value, facts) { Offering = offering };

@@ -1,12 +1,13 @@
 using NetworkBackend.Formats.CalendarReading;
+using NetworkBackend.Offerings;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.ExternalCalendars;
 
 /// <summary>A title or a place that only one date of a series has.</summary>
-internal sealed record SeriesDateRemark(DateOnly Day, string Text)
+internal sealed record SeriesDateRemark(DateOnly Day, string? Title, string? Place)
 {
-    public string Digest => CalendarLink.DigestOf($"{Day.DayNumber} {Text}");
+    public string Digest => CalendarLink.DigestOf($"{Day.DayNumber} {Title} · {Place}");
 }
 
 /// <summary>Turns the series that an offering follows into its weekly times and the dates that differ. Pure.</summary>
@@ -27,17 +28,33 @@ internal static class SeriesTimes
         let title = date.Title == entry.Title ? null : date.Title
         let place = date.Place == entry.Place ? null : date.Place
         where title is not null || place is not null
-        let text = string.Join(" · ", new[] { title, place }.OfType<string>())
-        select new SeriesDateRemark(date.Day, Shorten(text));
+        select new SeriesDateRemark(date.Day, title, place);
 
-    /// <summary>The coming days on which a date is cancelled, moved to or from, or has a published note.</summary>
+    /// <summary>
+    /// The published places of single dates. They become notes, which also reach calendars that hide the group's name.
+    /// </summary>
+    public static ImmutableArray<DateNote> PlaceNotesOf(
+        ImmutableArray<PublishedEntry> series,
+        ImmutableArray<string> publishedNotes,
+        DateOnly today
+    ) =>
+        [
+            .. from remark in NotesOf(series, today)
+            where remark.Place is not null && publishedNotes.Contains(remark.Digest)
+            group remark.Place by remark.Day into places
+            orderby places.Key
+            let line = $"Oppmøte: {string.Join(" / ", places.Distinct())}" // the same in Bokmål and Nynorsk
+            select new DateNote(places.Key, Shorten(line, DateNoteLimits.Text)),
+        ];
+
+    /// <summary>The coming days on which a date is cancelled, moved to or from, or has a published title.</summary>
     public static ImmutableArray<WeeklyException> ExceptionsOf(
         ImmutableArray<PublishedEntry> series,
         ImmutableArray<string> publishedNotes,
         DateOnly today
     )
     {
-        var notes = NotesOf(series, today).Where(it => publishedNotes.Contains(it.Digest)).ToLookup(it => it.Day);
+        var notes = NotesOf(series, today).Where(it => it.Title is not null && publishedNotes.Contains(it.Digest)).ToLookup(it => it.Day);
         var held = series.SelectMany(it => it.Dates).Where(it => !it.IsCancelled).ToLookup(it => it.Day);
         var changedDays = series.SelectMany(ChangedDaysOf).Where(it => it >= today).ToHashSet();
         return [.. changedDays.Union(notes.Select(it => it.Key)).Order().Select(ExceptionOn)];
@@ -46,21 +63,20 @@ internal static class SeriesTimes
         {
             var isUsual = !changedDays.Contains(day);
             var times = held[day].Select(TimeOf).Distinct().OrderBy(it => it.Starts);
-            var note = notes[day].FirstOrDefault()?.Text;
+            var note = notes[day].Select(it => Shorten(it.Title!, WeeklyExceptionLimits.Reason)).FirstOrDefault();
             return new(day, Until: null, isUsual ? [] : [.. times], AsUsual: isUsual, Reason: note);
         }
     }
 
     /// <summary>One long note must not keep a whole series from being published.</summary>
-    private static string Shorten(string note)
+    private static string Shorten(string note, int maxLength)
     {
-        const int MaxLength = WeeklyExceptionLimits.Reason;
-        if (note.Length <= MaxLength)
+        if (note.Length <= maxLength)
         {
             return note;
         }
 
-        var end = char.IsLowSurrogate(note[MaxLength - 1]) ? MaxLength - 2 : MaxLength - 1;
+        var end = char.IsLowSurrogate(note[maxLength - 1]) ? maxLength - 2 : maxLength - 1;
         return $"{note[..end]}…";
     }
 

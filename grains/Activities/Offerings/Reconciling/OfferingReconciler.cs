@@ -29,6 +29,8 @@ internal sealed class OfferingReconciler(
 
     private WantedSchedule Schedule => new(wanted, _sent, now);
 
+    private WantedNotes Notes => new(wanted, _sent, Today);
+
     /// <summary>True if it gets a last day instead of ending, so that it meets until then.</summary>
     private bool EndsLater => Schedule.EndLater(offering.Facts!.Times) is not null;
 
@@ -70,7 +72,7 @@ internal sealed class OfferingReconciler(
         }
 
         var facts = WantedOfferingFields.All.ApplyAll(WantedOfferingFields.Defaults, wanted);
-        return facts with { Times = Schedule.ApplyDates(Schedule.ToFirstTimes(facts.Times)) };
+        return ApplyDates(facts with { Times = Schedule.ToFirstTimes(facts.Times) });
     }
 
     public Decision<OfferingEvent> Create(Caller by, PreparedOffering prepared)
@@ -198,8 +200,11 @@ internal sealed class OfferingReconciler(
             facts = facts with { Times = ending };
         }
 
-        return fields.Contains(ProgrammeField.Dates) ? facts with { Times = Schedule.ApplyDates(facts.Times) } : facts;
+        return fields.Contains(ProgrammeField.Dates) ? ApplyDates(facts) : facts;
     }
+
+    private OfferingFacts ApplyDates(OfferingFacts facts) =>
+        Notes.ApplyTo(facts with { Times = Schedule.ApplyDates(facts.Times) });
 
     /// <summary>A sender that names the offering's times or title says that it still exists.</summary>
     private bool NeedsRenewal(OfferingState? target)
@@ -243,7 +248,7 @@ internal sealed class OfferingReconciler(
             yield return ProgrammeField.Times;
         }
 
-        if (Schedule.HasChangedDates)
+        if (Schedule.HasChangedDates || Notes.HaveChanged)
         {
             yield return ProgrammeField.Dates;
         }
@@ -281,6 +286,11 @@ internal sealed class OfferingReconciler(
         if (fields.Contains(ProgrammeField.Translations))
         {
             sent = sent with { Languages = [.. wanted.Translations!.Value.Select(it => it.Language)] };
+        }
+
+        if (fields.Contains(ProgrammeField.Dates))
+        {
+            sent = sent with { Notes = Notes.Digests };
         }
 
         return fields.Contains(ProgrammeField.State) ? sent with { State = wanted.State } : sent;

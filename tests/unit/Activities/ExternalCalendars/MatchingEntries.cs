@@ -102,18 +102,18 @@ public class MatchingEntries
         );
     }
 
-    [Theory, InlineData(true, "Stasjonen"), InlineData(false, null)]
+    [Theory, InlineData(true, "Oppmøte: Stasjonen"), InlineData(false, null)]
     public void one_dates_own_place_waits_and_is_sent_only_after_a_tick(bool isTicked, string? sent)
     {
         var contents = Read(walk.Weekly(), walk.Moving(thursday, thursday, 11).At("Stasjonen"));
         var reading = LinkReading.Of(Following(walk.Weekly()).Links[0], contents);
         Assert.Single(reading.UnansweredTexts);
-        Assert.Empty(reading.Week.Exceptions);
+        Assert.Empty(reading.PlaceNotes);
 
         var answered = reading.Answered(isTicked);
 
         Assert.Empty(answered.UnansweredTexts);
-        Assert.Equal(sent, answered.Week.Exceptions.SingleOrDefault()?.Reason);
+        Assert.Equal(sent, answered.PlaceNotes.SingleOrDefault()?.Text);
     }
 
     [Fact]
@@ -121,9 +121,35 @@ public class MatchingEntries
     {
         var contents = Read(walk.Weekly(), walk.Moving(thursday, thursday, 11).At(new('a', 300)));
 
-        var week = Offers(ExternalCalendar.None, contents).Single().Row.InCalendar!.Week!;
+        var notes = Offers(ExternalCalendar.None, contents).Single().Row.InCalendar!.Notes;
 
-        Assert.Equal($"{new string('a', 199)}…", week.Exceptions.Single().Reason);
+        Assert.Equal($"Oppmøte: {new string('a', 190)}…", notes.Single().Text);
+    }
+
+    [Theory]
+    [InlineData("Avlyst: Turgruppe", true), InlineData("TURGRUPPE UTGÅR", true), InlineData("Turgruppe (pause)", true)]
+    [InlineData("Turen er avlyst pga. sykdom", true), InlineData("Stengt i dag", true)]
+    [InlineData("Turgruppe (avlyst ved regn)", false), InlineData("Turgruppe er ikke avlyst", false)]
+    [InlineData("Turgruppe utgår fra stasjonen", false), InlineData("Når livet er på pause", false)]
+    public void a_dates_title_cancels_it_only_if_it_says_so(string title, bool isCancelled)
+    {
+        var contents = Read(walk.Weekly(), walk.Moving(thursday, thursday, 11) with { Title = title });
+
+        var week = LinkReading.Of(Following(walk.Weekly()).Links[0], contents).Week;
+
+        Assert.Equal(isCancelled, week.Exceptions.Any(it => it.IsClosing));
+    }
+
+    [Theory]
+    [InlineData("Avlyst: Turgruppe", true), InlineData("AVLYST Turgruppe", true), InlineData("Turgruppe (avlyst)", true)]
+    [InlineData("Turgruppe (avlyst 12. november)", false), InlineData("Turgruppe (utgår i ferien)", false)]
+    public void a_series_is_cancelled_only_by_a_title_about_all_of_it(string title, bool isCancelled)
+    {
+        var contents = Read((walk with { Title = title }).Weekly());
+
+        var reading = LinkReading.Of(Following(walk.Weekly()).Links[0], contents);
+
+        Assert.Equal((isCancelled, isCancelled), (reading.IsCancelled, reading.Series[0].Dates[0].IsCancelled));
     }
 
     [Fact]

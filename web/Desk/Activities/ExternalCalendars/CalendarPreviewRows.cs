@@ -66,7 +66,7 @@ internal sealed class CalendarPreviewRows(DeskContext at)
 
     private IEnumerable<string?> RemarksOn(CalendarRow row)
     {
-        var hasOwnDates = row is { Kind: CalendarRowKind.New, InCalendar.Week.Exceptions.IsEmpty: false };
+        var hasOwnDates = row.Kind == CalendarRowKind.New && row.InCalendar is { Week.Exceptions.IsEmpty: false } or { Notes.IsEmpty: false };
         yield return hasOwnDates ? DescribeSingleDates(row.InCalendar!) : null;
         yield return row.Kind == CalendarRowKind.Existing ? Words.WouldFollowCalendar : null;
         yield return row.Kind == CalendarRowKind.Private ? Words.TurnedPrivate : null;
@@ -143,7 +143,15 @@ internal sealed class CalendarPreviewRows(DeskContext at)
     /// <summary>All of them, because each note becomes public.</summary>
     private string DescribeSingleDates(CalendarFacts facts)
     {
-        var coming = facts.Week!.Exceptions.Where(it => it.Last >= Today).Select(DescribeSingleDate).ToList();
+        var dates =
+            from date in facts.Week!.Exceptions
+            where date.Last >= Today
+            select (Day: date.Date, Text: DescribeSingleDate(date));
+        var notes =
+            from note in facts.Notes
+            where note.Day >= Today && note.Text is not null
+            select (note.Day, Text: $"{DescribeDay(note.Day)}: {Words.InQuotationMarks(note.Text!)}");
+        var coming = dates.Concat(notes).OrderBy(it => it.Day).Select(it => it.Text).ToList();
         return coming.Count > 0 ? string.Join("; ", coming) : Words.NoDatesDiffer;
     }
 

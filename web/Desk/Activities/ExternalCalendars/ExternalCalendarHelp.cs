@@ -29,6 +29,10 @@ internal static class ExternalCalendarHelp
                     "Nye tider og sletta datoar i ein serie følgjer innan ein time etter at kalenderen har publisert dei.",
                     "New times, and dates deleted from a series, follow within an hour of the calendar publishing them."],
                 words[
+                    "Skriv «Avlyst» i tittelen for å avlyse. Et annet sted én gang blir beskjeden ved den datoen, når dere har krysset av.",
+                    "Skriv «Avlyst» i tittelen for å avlyse. Ein annan stad éin gong blir beskjeden ved den datoen, når de har kryssa av.",
+                    "To cancel, write ‘Avlyst’ or ‘Cancelled’ in the title. Another location for one date becomes that date’s note once you tick it."],
+                words[
                     "Nytt navn, nytt sted, en slettet avtale og alt med påmeldte gir dere en oppgave. Til dere svarer, står det «Ring før du kommer».",
                     "Nytt namn, ny stad, ein sletta avtale og alt med påmelde gir dykk ei oppgåve. Til de svarar, står det «Ring før du kjem».",
                     "A new name or location, a deleted entry, and anything with sign-ups give you a task. Until you answer, it says ‘Call before you come’."],

@@ -140,7 +140,9 @@ internal sealed class ExternalCalendarPages(IGrainFactory grains, PageRenderer r
 
         static string TextsOf(CalendarFacts? facts)
         {
-            string?[] parts = [facts?.Title, facts?.Place, .. (facts?.Week?.Exceptions ?? []).Select(it => it.Reason)];
+            var reasons = (facts?.Week?.Exceptions ?? []).Select(it => it.Reason);
+            var notes = (facts?.Notes ?? []).Select(it => it.Text);
+            string?[] parts = [facts?.Title, facts?.Place, .. reasons, .. notes];
             return string.Join("\n\n", parts.OfType<string>());
         }
     }

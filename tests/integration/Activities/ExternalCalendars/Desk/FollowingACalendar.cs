@@ -295,6 +295,40 @@ public sealed class FollowingACalendar(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact, Trait("Size", "rest")]
+    public async Task one_dates_own_place_is_in_the_groups_calendar_without_its_title_until_it_is_taken_back()
+    {
+        var special = (Walk.Moving(Monday, Monday, 11) with { Title = "Tur for pårørende" }).At("Stasjonen");
+        await _desk.FollowAll(Walk.Weekly(), special);
+        var path = $"/calendars/offerings/{await _desk.FindItem("Turgruppe")}.ics";
+
+        var calendar = await gateway.Public.Http.GetStringAsync(new Uri(path, UriKind.Relative));
+        Assert.Contains("Oppmøte: Stasjonen", calendar, StringComparison.Ordinal);
+        Assert.DoesNotContain("pårørende", calendar, StringComparison.Ordinal);
+
+        await _desk.Change(Walk.Weekly());
+
+        calendar = await gateway.Public.Http.GetStringAsync(new Uri(path, UriKind.Relative));
+        Assert.DoesNotContain("Stasjonen", calendar, StringComparison.Ordinal);
+    }
+
+    [Fact, Trait("Size", "rest")]
+    public async Task a_title_that_says_cancelled_cancels_a_date_and_an_appointment_until_it_is_changed_back()
+    {
+        await _desk.FollowAll(Walk.Weekly(until: Monday.AddDays(7)), Quiz);
+
+        await _desk.Change(
+            Walk.Weekly(until: Monday.AddDays(7)),
+            Walk.Moving(Monday, Monday, 11) with { Title = "Avlyst: Turgruppe" },
+            Quiz with { Title = "Quiz (avlyst)" }
+        );
+        Assert.Equal(["Turgruppe 0 11 cancelled", "Quiz 2 18 cancelled", "Turgruppe 7 11 on"], await _desk.ReadAgenda());
+        Assert.Empty(await _desk.ReadTasks());
+
+        await _desk.Change(Walk.Weekly(until: Monday.AddDays(7)), Quiz);
+        Assert.Equal(["Turgruppe 0 11 on", "Quiz 2 18 on", "Turgruppe 7 11 on"], await _desk.ReadAgenda());
+    }
+
+    [Fact, Trait("Size", "rest")]
     public async Task an_unknown_place_needs_an_answer_and_one_elsewhere_gets_its_town()
     {
         _desk.Serve(Walk.Weekly().At("Kjeglehallen"));
