@@ -63,7 +63,7 @@ public sealed partial record CalendarFacts(string Title, string? Place)
 /// <summary>One line of a calendar's preview.</summary>
 /// <param name="Kind">How it relates to the programme.</param>
 /// <param name="InProgramme">The existing item; null for none.</param>
-/// <param name="InCalendar">What the calendar says; null if it says nothing.</param>
+/// <param name="InCalendar">What the calendar says, with the single dates of staff that stay; null if it says nothing.</param>
 [GenerateSerializer, Immutable, Alias("calendar-row")]
 public sealed partial record CalendarRow(CalendarRowKind Kind, CalendarFacts? InProgramme, CalendarFacts? InCalendar)
 {

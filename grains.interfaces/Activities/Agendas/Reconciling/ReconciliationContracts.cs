@@ -143,4 +143,8 @@ public sealed partial record ProgrammeComparison(ImmutableArray<ProgrammeDiffere
     /// <summary>The dates that an offering has, and that the wanted times lack, from whichever day those apply.</summary>
     [Id(0)]
     public ImmutableArray<LostDate> LostDates { get; init; } = [];
+
+    /// <summary>An offering's facts with the wanted single dates among those of staff; null for an activity.</summary>
+    [Id(1)]
+    public OfferingFacts? WithWantedDates { get; init; }
 }

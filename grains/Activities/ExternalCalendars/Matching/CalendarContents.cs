@@ -7,7 +7,9 @@ namespace NetworkBackend.ExternalCalendars;
 /// <summary>The entries of one readable answer. They are kept in memory only.</summary>
 internal sealed class CalendarContents(ImmutableArray<PublishedEntry> entries, DateTimeOffset readAt)
 {
-    private readonly Dictionary<string, PublishedEntry> _byKey = entries.Select(ApplyCancellingTitles).ToDictionary(it => it.Key);
+    private readonly Dictionary<string, PublishedEntry> _byKey = entries
+        .Select(ApplyCancellingTitles)
+        .ToDictionary(it => it.Key);
 
     public DateTimeOffset ReadAt => readAt;
 

@@ -72,11 +72,22 @@ internal sealed record CalendarProposal(
         {
             Row = Row with
             {
+                InCalendar = WithDatesOfStaff(Row.InCalendar, comparison),
                 HasSignUps = comparison.HasSignUps,
                 SignUps = item.SignUps,
                 MayRevealPlace = item.WithholdsAddress && PublishesPlace,
             },
         };
+
+    /// <summary>The cancellations and notes of staff stay after a tick, so the row shows them as staying.</summary>
+    private static CalendarFacts? WithDatesOfStaff(CalendarFacts? facts, ProgrammeComparison comparison) =>
+        facts?.Week is { } week && comparison.WithWantedDates is { } after
+            ? facts with
+            {
+                Week = week with { Exceptions = after.Times.Exceptions },
+                Notes = after.Notes,
+            }
+            : facts;
 
     private static CalendarRowKind KindOf(LinkReading reading, bool hasChanges) =>
         reading.Presence switch

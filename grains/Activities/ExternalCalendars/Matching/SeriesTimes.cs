@@ -54,7 +54,9 @@ internal static class SeriesTimes
         DateOnly today
     )
     {
-        var notes = NotesOf(series, today).Where(it => it.Title is not null && publishedNotes.Contains(it.Digest)).ToLookup(it => it.Day);
+        var notes = NotesOf(series, today)
+            .Where(it => it.Title is not null && publishedNotes.Contains(it.Digest))
+            .ToLookup(it => it.Day);
         var held = series.SelectMany(it => it.Dates).Where(it => !it.IsCancelled).ToLookup(it => it.Day);
         var changedDays = series.SelectMany(ChangedDaysOf).Where(it => it >= today).ToHashSet();
         return [.. changedDays.Union(notes.Select(it => it.Key)).Order().Select(ExceptionOn)];

@@ -106,7 +106,8 @@ internal sealed class OfferingReconciler(
 
     /// <summary>The comparison with what staff need to know before they tick it.</summary>
     public Outcome<ProgrammeComparison> Preview(OfferingFacts stored, bool hasSignUps) =>
-        Compare(stored, hasSignUps).Select(it => it with { LostDates = Schedule.FindLostDates(stored) });
+        Compare(stored, hasSignUps)
+            .Select(it => it with { LostDates = Schedule.FindLostDates(stored), WithWantedDates = ApplyDates(stored) });
 
     /// <summary>Which of the differences are applied, and which wait for staff.</summary>
     public Outcome<ReconciliationPlan> Plan(OfferingFacts stored, bool hasSignUps) =>

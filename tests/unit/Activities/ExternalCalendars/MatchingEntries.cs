@@ -141,7 +141,11 @@ public class MatchingEntries
     }
 
     [Theory]
-    [InlineData("Avlyst: Turgruppe", true), InlineData("AVLYST Turgruppe", true), InlineData("Turgruppe (avlyst)", true)]
+    [
+        InlineData("Avlyst: Turgruppe", true),
+        InlineData("AVLYST Turgruppe", true),
+        InlineData("Turgruppe (avlyst)", true)
+    ]
     [InlineData("Turgruppe (avlyst 12. november)", false), InlineData("Turgruppe (utgår i ferien)", false)]
     public void a_series_is_cancelled_only_by_a_title_about_all_of_it(string title, bool isCancelled)
     {

@@ -66,7 +66,9 @@ internal sealed class CalendarPreviewRows(DeskContext at)
 
     private IEnumerable<string?> RemarksOn(CalendarRow row)
     {
-        var hasOwnDates = row.Kind == CalendarRowKind.New && row.InCalendar is { Week.Exceptions.IsEmpty: false } or { Notes.IsEmpty: false };
+        var hasOwnDates =
+            row.Kind == CalendarRowKind.New
+            && row.InCalendar is { Week.Exceptions.IsEmpty: false } or { Notes.IsEmpty: false };
         yield return hasOwnDates ? DescribeSingleDates(row.InCalendar!) : null;
         yield return row.Kind == CalendarRowKind.Existing ? Words.WouldFollowCalendar : null;
         yield return row.Kind == CalendarRowKind.Private ? Words.TurnedPrivate : null;

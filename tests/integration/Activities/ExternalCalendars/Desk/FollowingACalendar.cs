@@ -318,14 +318,40 @@ public sealed class FollowingACalendar(RunningGateway gateway) : IAsyncLifetime
 
         await _desk.Change(
             Walk.Weekly(until: Monday.AddDays(7)),
-            Walk.Moving(Monday, Monday, 11) with { Title = "Avlyst: Turgruppe" },
-            Quiz with { Title = "Quiz (avlyst)" }
+            Walk.Moving(Monday, Monday, 11) with
+            {
+                Title = "Avlyst: Turgruppe",
+            },
+            Quiz with
+            {
+                Title = "Quiz (avlyst)",
+            }
         );
-        Assert.Equal(["Turgruppe 0 11 cancelled", "Quiz 2 18 cancelled", "Turgruppe 7 11 on"], await _desk.ReadAgenda());
+        Assert.Equal(
+            ["Turgruppe 0 11 cancelled", "Quiz 2 18 cancelled", "Turgruppe 7 11 on"],
+            await _desk.ReadAgenda()
+        );
         Assert.Empty(await _desk.ReadTasks());
 
         await _desk.Change(Walk.Weekly(until: Monday.AddDays(7)), Quiz);
         Assert.Equal(["Turgruppe 0 11 on", "Quiz 2 18 on", "Turgruppe 7 11 on"], await _desk.ReadAgenda());
+    }
+
+    [Fact, Trait("Size", "rest")]
+    public async Task the_preview_shows_that_the_cancellations_and_notes_of_staff_stay()
+    {
+        await _desk.FollowAll(Walk.Weekly());
+        var dates = $"/v1/offerings/{await _desk.FindItem("Turgruppe")}/dates";
+        await gateway
+            .Operator.Put($"{dates}/{Monday.AddDays(7):O}", new { times = Array.Empty<object>() })
+            .IsStatus(200);
+        await gateway.Operator.Put($"{dates}/{Monday.AddDays(14):O}", new { note = "Ta med niste" }).IsStatus(200);
+
+        await _desk.Change(Walk.Weekly(), Walk.Moving(Monday, Monday, 11).At("Stasjonen"));
+
+        Assert.Matches("Stasjonen.*Avlyst.*Ta med niste", _desk.Staff.Page.QuerySelector("ins")!.TextContent);
+        await _desk.Save(_ => true);
+        Assert.Equal(["Turgruppe 0 11 on", "Turgruppe 7 11 cancelled", "Turgruppe 14 11 on"], await _desk.ReadAgenda());
     }
 
     [Fact, Trait("Size", "rest")]
