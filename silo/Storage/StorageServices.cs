@@ -40,6 +40,7 @@ internal static class StorageServices
             .AddSingleton<RestoreDueFile>()
             .AddSingleton<RestoreErasures>()
             .AddSingleton<LastRestore>()
+            .AddSingleton<LossBeginning>()
             .AddSingleton<RestoreRecord>()
             .AddSingleton<RestoreDetector>()
             .AddSingleton<StorageStart>()

@@ -18,6 +18,7 @@ internal sealed class RestoreDetector(
     RestoreErasures erasures,
     MissedErasures missed,
     CopiedErasures copied,
+    LossBeginning loss,
     RestoreRecord record,
     TimeProvider clock
 )
@@ -78,11 +79,12 @@ internal sealed class RestoreDetector(
             CopyFindings.UnconfirmedSecret.ClearAllStatement,
             InstallationTimes.ClearStatement(ServerTroubleTasks.UrgentSince),
         ];
+        var lostFrom = await loss.Find(clock.Now(), cancellation);
         await erasures.EraseAgain(cancellation);
         if (options.WasRestored || !due.IsForKeyReplacementOnly)
         {
             var isPlannedMove = due.IsForPlannedMove && !options.WasRestored;
-            await record.RecordLossAndDueRemovals(isPlannedMove, cancellation);
+            await record.RecordLossAndDueRemovals(lostFrom, isPlannedMove, cancellation);
             endings.Add(CopiedErasures.MarkRepeatedStatement);
         }
         else if (await LostCommitsMarker.IsMarked(database, cancellation))
@@ -109,8 +111,9 @@ internal sealed class RestoreDetector(
             return;
         }
 
+        var lostFrom = await loss.Find(clock.Now(), cancellation);
         await erasures.EraseAgain(cancellation);
-        await record.RecordLossAndDueRemovals(isPlannedMove: false, cancellation);
+        await record.RecordLossAndDueRemovals(lostFrom, isPlannedMove: false, cancellation);
         await RaiseEpoch([CopiedErasures.MarkRepeatedStatement]);
     }
 

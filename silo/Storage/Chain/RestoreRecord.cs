@@ -1,8 +1,6 @@
 using NetworkBackend.Restores;
-using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Installations;
 using NetworkBackend.Shared.Removals;
-using NetworkBackend.Silo.Backups.Copying;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Chain;
@@ -22,13 +20,16 @@ internal sealed class RestoreRecord(
     /// <summary>The row of <c>installation</c> that has the time of a restore until its steps are repeated.</summary>
     public const string Unfinished = "restore-unfinished";
 
+    /// <summary>The row of <c>installation</c> with the time of the last restore that lost something.</summary>
+    public const string LostUntil = "lost-until";
+
     private const string LostFrom = "lost-from";
-    private const string LostUntil = "lost-until";
     private const int Page = 200;
 
     /// <summary>Safe to repeat.</summary>
+    /// <param name="lostFrom">As <see cref="LossBeginning"/> has found it.</param>
     /// <param name="isPlannedMove">True if nothing should be lost. A due step proves that something is.</param>
-    public async Task RecordLossAndDueRemovals(bool isPlannedMove, CancellationToken cancellation)
+    public async Task RecordLossAndDueRemovals(DateTimeOffset lostFrom, bool isPlannedMove, CancellationToken cancellation)
     {
         ErasureFile file = new(Path.Combine(options.DataFolder, DataFiles.Erased));
         foreach (var page in file.ReadRemovals().Chunk(Page))
@@ -51,13 +52,14 @@ internal sealed class RestoreRecord(
         var now = clock.Now();
         if (!await ContinuesEarlierRestore(now, cancellation))
         {
-            // A machine that went back to a snapshot has run since, so its last trusted time is after the loss.
-            var goneBack = await CopyFindings.GoneBack.Read(database, now, cancellation);
-            var known = goneBack?.LastAgreed ?? await ClockWatch.ReadLastTrustedTime(readModel, cancellation);
             await ExecuteAndCommit([
-                InstallationTimes.SetStatement(LostFrom, known < now ? known.Value : now),
+                InstallationTimes.SetStatement(LostFrom, lostFrom),
                 Statement.Of($"UPDATE removal SET repeated = FALSE WHERE repeated"),
             ]);
+        }
+        else if (lostFrom < last.PeriodLost?.From)
+        {
+            await ExecuteAndCommit([InstallationTimes.SetStatement(LostFrom, lostFrom)]);
         }
 
         await ExecuteAndCommit([

@@ -77,7 +77,8 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
     }
 
     /// <summary>Returns the step that puts the database and the logs back, and starts as usual.</summary>
-    public async Task<Func<Task>> TakeSnapshot()
+    /// <param name="outage">How long that step takes.</param>
+    public async Task<Func<Task>> TakeSnapshot(TimeSpan outage = default)
     {
         await Stop();
         var putBack = await ErasedStory.Copy(database);
@@ -92,6 +93,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
                 await File.WriteAllBytesAsync(file, content);
             }
 
+            Clock.Jump(outage);
             await Begin(isRestored: false);
         };
     }
