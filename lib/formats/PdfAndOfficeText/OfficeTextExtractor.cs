@@ -24,6 +24,7 @@ internal static partial class OfficeTextExtractor
     public static void WriteText(Stream file, FileTextOutput output, bool isEmbedded = false)
     {
         using ZipArchive archive = new(file);
+        var styles = ReadWordStyles(archive, output);
         var parts =
             from entry in archive.Entries
             let part = PartKindOf(entry.FullName)
@@ -34,7 +35,7 @@ internal static partial class OfficeTextExtractor
         {
             try
             {
-                WriteText(entry, part, output, isEmbedded);
+                WriteText(entry, part, styles, output, isEmbedded);
             }
             catch (Exception error) when (error is XmlException or InvalidDataException)
             {
@@ -45,7 +46,26 @@ internal static partial class OfficeTextExtractor
         }
     }
 
-    private static void WriteText(ZipArchiveEntry entry, DocumentPart part, FileTextOutput output, bool isEmbedded)
+    private static HidingStyles ReadWordStyles(ZipArchive archive, FileTextOutput output)
+    {
+        HidingStyles styles = new();
+        try
+        {
+            if (archive.GetEntry("word/styles.xml") is { } entry)
+            {
+                using var xml = XmlReader.Create(entry.Open(), settings);
+                styles.Read(xml);
+            }
+        }
+        catch (Exception error) when (error is XmlException or InvalidDataException)
+        {
+            output.MarkIncomplete();
+        }
+
+        return styles;
+    }
+
+    private static void WriteText(ZipArchiveEntry entry, DocumentPart part, HidingStyles styles, FileTextOutput output, bool isEmbedded)
     {
         if (part != DocumentPart.Embedded)
         {
@@ -53,7 +73,7 @@ internal static partial class OfficeTextExtractor
                 part == DocumentPart.Html
                     ? XmlReader.Create(ReadWithoutHtmlEntities(entry), settings)
                     : XmlReader.Create(entry.Open(), settings);
-            new XmlTextExtractor(part, isEmbedded, output).WriteText(xml);
+            new XmlTextExtractor(part, isEmbedded, styles, output).WriteText(xml);
         }
         else if (isEmbedded)
         {

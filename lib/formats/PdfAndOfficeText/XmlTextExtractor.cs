@@ -9,8 +9,9 @@ namespace NetworkBackend.Formats.PdfAndOfficeText;
 /// </summary>
 /// <param name="part">Its kind.</param>
 /// <param name="isEmbedded">True in a document within another one. Nothing of it is searched.</param>
+/// <param name="styles">Those of its document.</param>
 /// <param name="output">Takes the text.</param>
-internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileTextOutput output)
+internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, HidingStyles styles, FileTextOutput output)
 {
     /// <summary>Shorter numbers identify nobody. A telephone number has eight digits.</summary>
     private const double MinNumber = 1e7;
@@ -28,8 +29,8 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
     private readonly StringBuilder _original = new();
 
     private readonly PictureDetector _pictures = new();
+    private readonly HiddenRunDetector _runs = new(styles);
     private bool _hasHiddenWords;
-    private bool _isHiddenRun;
     private bool _hasText;
     private string? _cellType;
 
@@ -78,7 +79,7 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
         var isEmpty = xml.IsEmptyElement;
         _pictures.OnElementStart(xml);
         _cellType = name == "c" ? xml.GetAttribute("t") : _cellType;
-        _isHiddenRun |= name == "vanish" && _open.Contains("r");
+        _runs.OnElementStart(xml, _open);
         while (xml.MoveToNextAttribute())
         {
             WriteTextOfAttribute(name, xml.LocalName, xml.Value);
@@ -116,7 +117,7 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
     {
         _pictures.OnElementEnd(name);
         SeparateWordsAtBlock(name);
-        _isHiddenRun &= name != "r";
+        _runs.OnElementEnd(name);
         if (IsLineEndingElement(name) && part != DocumentPart.Properties)
         {
             output.Write(CurrentTextKind, "\n");
@@ -226,7 +227,7 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
 
     private void WriteBodyText(string words)
     {
-        var isHidden = _isHiddenRun || _open.Any(it => it is "del" or "moveFrom" or "instrText");
+        var isHidden = _runs.IsHidden || _open.Any(it => it is "del" or "moveFrom" or "instrText");
         _hasHiddenWords |= isHidden;
         if (isHidden || !_open.Any(it => it is "ins" or "moveTo"))
         {
@@ -287,9 +288,6 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
     {
         switch (element, name)
         {
-            case ("vanish", "val") when value is "0" or "false":
-                _isHiddenRun = false;
-                break;
             case (_, "author") or ("cmAuthor" or "author", "name") or ("person", "displayName"):
                 output.WriteDocumentProperty(FileTextKind.Author, value);
                 break;

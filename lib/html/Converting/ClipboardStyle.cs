@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
+using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Html.Converting;
 
@@ -12,11 +13,7 @@ internal static partial class ClipboardStyle
 {
     public static void ConvertStylesToElements(IElement body)
     {
-        foreach (var hidden in body.QuerySelectorAll("[style*='mso-hide:all'], [style*='mso-hide: all']").ToArray())
-        {
-            hidden.Remove();
-        }
-
+        RemoveHiddenText(body);
         ClassStyles.CopyEmphasisOntoElements(body);
         ListLabels.SeparateNumbersFromHeadings(body);
         ListLabels.WriteLabelsIntoItemText(body);
@@ -40,6 +37,18 @@ internal static partial class ClipboardStyle
                 element.Replace([.. element.ChildNodes]);
             }
         }
+    }
+
+    /// <summary>A footnote goes with the text that refers to it.</summary>
+    private static void RemoveHiddenText(IElement body)
+    {
+        var footnoteMarks = PastedFootnotes.FindMarks(body).Where(it => it.TextContent.Length > 0).ToList();
+        foreach (var hidden in ClassStyles.FindHiddenByWord(body))
+        {
+            hidden.Remove();
+        }
+
+        PastedFootnotes.RemoveNotesOf(footnoteMarks.Where(it => it.Closest("body") is null || it.TextContent.Length == 0), body);
     }
 
     /// <summary>Word names the style of a quotation. LibreOffice only draws the bar beside it.</summary>

@@ -76,6 +76,7 @@ internal static class OfficeFiles
                 "word/styles.xml",
                 $"""
                 <w:styles {Words}><w:style w:styleId='Strek'><w:rPr><w:strike/></w:rPr></w:style>
+                <w:style w:styleId='Skjult'><w:rPr><w:vanish/></w:rPr></w:style>
                 <w:style w:styleId='Ute'><w:basedOn w:val='Strek'/></w:style></w:styles>
                 """
             ),

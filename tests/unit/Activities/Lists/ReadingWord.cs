@@ -17,6 +17,7 @@ public class ReadingWord
         InlineData("<w:strike/>", ""),
         InlineData("<w:dstrike/>", ""),
         InlineData("<w:rStyle w:val='Ute'/>", ""),
+        InlineData("<w:rStyle w:val='Skjult'/>", ""),
         InlineData("<w:vanish/>", "")
     ]
     [InlineData("", "<w:del w:id='1'/>"), InlineData("", "<w:hidden/>")]

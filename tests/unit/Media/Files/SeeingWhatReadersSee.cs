@@ -67,6 +67,29 @@ public class SeeingWhatReadersSee
     ) => AssertChecked(Read(Office, Papers.Zip(part, $"<root>{xml}</root>")), isSearched);
 
     [Theory]
+    [InlineData("", "<rStyle val='Skjult'/>", false)]
+    [InlineData("<pStyle val='Notat'/>", "", false)]
+    [InlineData("<pStyle val='Notat'/>", "<vanish val='off'/>", true)]
+    [InlineData("<pStyle val='Synlig'/>", "", true)]
+    [InlineData("<pPrChange><pPr><pStyle val='Notat'/></pPr></pPrChange>", "", true)]
+    [InlineData("<rPr><rStyle val='Skjult'/></rPr>", "", true)]
+    public void text_that_a_word_style_hides_is_checked_but_not_indexed(string paragraph, string run, bool isSearched)
+    {
+        const string Styles = """
+            <styles>
+              <style styleId='Skjult'><rPr><vanish/></rPr></style>
+              <style styleId='Notat'><basedOn val='Skjult'/></style>
+              <style styleId='Synlig'><basedOn val='Skjult'/><rPr><vanish val='0'/></rPr></style>
+            </styles>
+            """;
+        var document = $"<body><p><pPr>{paragraph}</pPr><r><rPr>{run}</rPr><t>{Number}</t></r></p></body>";
+
+        var file = Papers.Zip(("word/document.xml", document), ("word/styles.xml", Styles));
+
+        AssertChecked(Read(Office, file), isSearched);
+    }
+
+    [Theory]
     [InlineData("", $"/Subtype /Widget /FT /Tx /T (svar) /V ({Number})", true)]
     [InlineData("", $"/Subtype /Widget /V ({Number})", true)]
     [InlineData("", $"/Subtype /FreeText /Contents ({Number})", false)]
