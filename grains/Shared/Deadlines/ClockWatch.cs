@@ -141,7 +141,11 @@ internal sealed partial class ClockWatch(
         if (gap > limits.DowntimeThreshold)
         {
             await store.Write(
-                [InstallationTimes.SetStatement(Trusted, now), InstallationTimes.SetStatement(Resumed, now), .. Downtimes.RecordStatements(before, now)],
+                [
+                    InstallationTimes.SetStatement(Trusted, now),
+                    InstallationTimes.SetStatement(Resumed, now),
+                    .. Downtimes.RecordStatements(before, now),
+                ],
                 now,
                 cancellation
             );

@@ -12,7 +12,8 @@ internal sealed class HidingStyles
     private readonly Dictionary<string, string?> _basedOn = [];
 
     /// <summary>True unless an element such as <c>vanish</c> says that it is off.</summary>
-    public static bool IsSwitchedOn(XmlReader element) => ReadAttribute(element, "val") is not ("0" or "false" or "off");
+    public static bool IsSwitchedOn(XmlReader element) =>
+        ReadAttribute(element, "val") is not ("0" or "false" or "off");
 
     /// <summary>Adds the styles in <c>word/styles.xml</c>.</summary>
     public void Read(XmlReader xml)

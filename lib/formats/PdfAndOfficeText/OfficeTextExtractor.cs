@@ -65,7 +65,13 @@ internal static partial class OfficeTextExtractor
         return styles;
     }
 
-    private static void WriteText(ZipArchiveEntry entry, DocumentPart part, HidingStyles styles, FileTextOutput output, bool isEmbedded)
+    private static void WriteText(
+        ZipArchiveEntry entry,
+        DocumentPart part,
+        HidingStyles styles,
+        FileTextOutput output,
+        bool isEmbedded
+    )
     {
         if (part != DocumentPart.Embedded)
         {

@@ -17,7 +17,10 @@ internal static partial class ClassStyles
             .Where(it => IsHiddenByWord(it.Declarations) == true)
             .SelectMany(it => it.Selectors.Split(',', StringSplitOptions.TrimEntries))
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        return [.. body.QuerySelectorAll("*").Where(it => IsHiddenByWord(it.GetAttribute("style")) ?? HasHidingStyle(it))];
+        return
+        [
+            .. body.QuerySelectorAll("*").Where(it => IsHiddenByWord(it.GetAttribute("style")) ?? HasHidingStyle(it)),
+        ];
 
         bool HasHidingStyle(IElement element) =>
             selectors.Contains(element.LocalName) || ClassSelectorsOf(element).Any(selectors.Contains);

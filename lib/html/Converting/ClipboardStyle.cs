@@ -48,7 +48,10 @@ internal static partial class ClipboardStyle
             hidden.Remove();
         }
 
-        PastedFootnotes.RemoveNotesOf(footnoteMarks.Where(it => it.Closest("body") is null || it.TextContent.Length == 0), body);
+        PastedFootnotes.RemoveNotesOf(
+            footnoteMarks.Where(it => it.Closest("body") is null || it.TextContent.Length == 0),
+            body
+        );
     }
 
     /// <summary>Word names the style of a quotation. LibreOffice only draws the bar beside it.</summary>

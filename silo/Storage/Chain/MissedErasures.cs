@@ -59,7 +59,9 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
                 cancellation
             );
             var numbers = rows.ToDictionary(it => (it.Kind, it.ActivityOrStream, it.ErasedId), it => it.SequenceNumber);
-            var unknown = page.Where(it => numbers.GetValueOrDefault((it.Kind, it.ActivityOrStream, it.ErasedId)) < it.SequenceNumber);
+            var unknown = page.Where(it =>
+                numbers.GetValueOrDefault((it.Kind, it.ActivityOrStream, it.ErasedId)) < it.SequenceNumber
+            );
             missed.AddRange(unknown.Select(it => it.SequenceNumber));
         }
 

@@ -29,7 +29,11 @@ internal sealed class RestoreRecord(
     /// <summary>Safe to repeat.</summary>
     /// <param name="lostFrom">As <see cref="LossBeginning"/> has found it.</param>
     /// <param name="isPlannedMove">True if nothing should be lost. A due step proves that something is.</param>
-    public async Task RecordLossAndDueRemovals(DateTimeOffset lostFrom, bool isPlannedMove, CancellationToken cancellation)
+    public async Task RecordLossAndDueRemovals(
+        DateTimeOffset lostFrom,
+        bool isPlannedMove,
+        CancellationToken cancellation
+    )
     {
         ErasureFile file = new(Path.Combine(options.DataFolder, DataFiles.Erased));
         foreach (var page in file.ReadRemovals().Chunk(Page))

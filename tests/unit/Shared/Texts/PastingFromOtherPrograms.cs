@@ -29,10 +29,19 @@ public class PastingFromOtherPrograms
         "<p>Synlig<span style=\"display:none\">skjult</span><span style='mso-hide:all'>skjult</span></p><style>p{}</style>",
         "Synlig"
     )]
-    [InlineData("<style><!-- span.Skjult\r\n{display:none;\r\nmso-hide:all;} --></style><p>Kom<span class=Skjult> Kari</span></p>", "Kom")]
-    [InlineData("<style>p.Notat, li.Notat, h6 {display:none;mso-hide:all}</style><h6>Kari</h6><p class=Notat>Per</p><p>Kom</p>", "Kom")]
+    [InlineData(
+        "<style><!-- span.Skjult\r\n{display:none;\r\nmso-hide:all;} --></style><p>Kom<span class=Skjult> Kari</span></p>",
+        "Kom"
+    )]
+    [InlineData(
+        "<style>p.Notat, li.Notat, h6 {display:none;mso-hide:all}</style><h6>Kari</h6><p class=Notat>Per</p><p>Kom</p>",
+        "Kom"
+    )]
     [InlineData("<style>.Skjult{mso-hide:all}</style><p class=Skjult style='mso-hide:none'>Kom</p>", "Kom")]
-    [InlineData("<style>@media print{.a{color:red} .b{mso-hide:all}} .c{mso-hide:all}</style><p class=b>Kom</p><p class=c>Kari</p>", "Kom")]
+    [InlineData(
+        "<style>@media print{.a{color:red} .b{mso-hide:all}} .c{mso-hide:all}</style><p class=b>Kom</p><p class=c>Kari</p>",
+        "Kom"
+    )]
     [InlineData(
         "<style>span.Skjult{mso-hide:all}</style><p>Kom<span class=Skjult><a href='#_ftn1' name='_ftnref1'>[1]</a></span></p>"
             + "<div style='mso-element:footnote' id=ftn1><p><a href='#_ftnref1' name='_ftn1'>[1]</a> Kari</p></div>",

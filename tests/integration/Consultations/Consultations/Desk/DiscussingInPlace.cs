@@ -58,6 +58,11 @@ public sealed class DiscussingInPlace(RunningGateway gateway)
         await EraseEarlierVersions(draft);
         draft.Lead.ShowsNo("Egenandelen");
         Assert.Equal(Question, TextOf(draft.Lead, "#innspill + .text"));
+        foreach (var party in new[] { draft.West, draft.South })
+        {
+            await draft.OpenAs(party);
+            Assert.DoesNotContain("Egenandelen", party.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
+        }
     }
 
     [Fact]
@@ -131,6 +136,7 @@ public sealed class DiscussingInPlace(RunningGateway gateway)
         await EraseEarlierVersions(draft);
         await Task.WhenAll(draft.OpenAs(draft.West), draft.OpenAs(draft.South));
         draft.West.Shows("versjonen dere leste, er slettet");
+        Assert.Null(draft.West.Page.QuerySelector("#svar del"));
         draft.West.ShowsNo("Vi vet ikke hvilken versjon");
         draft.South.Shows("Vi vet ikke hvilken versjon");
         await draft.South.Press("Send kommentar", ("kommentar", "Hva er endret?"));
