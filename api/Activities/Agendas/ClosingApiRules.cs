@@ -19,7 +19,8 @@ internal static class ClosingApiRules
             | no choice | `cancelled` in the house, and `ring-first` elsewhere or during shorter hours | `ring-first` in the house |
 
             Nothing is cancelled that has ended, or that people have come to. `occurrences` shows the result. To settle
-            a closing that is saved already, send it again with the choices.
+            a closing that is saved already, send it again with the choices. A closing with other days or another reason
+            is a new one, and earlier choices to go ahead lapse.
 
             A choice for an activity also needs the permission `activities.write`, and one for an offering needs
             `offerings.write`.
@@ -36,7 +37,8 @@ internal static class ClosingApiRules
 
             Each other cancellation on these days needs a choice, if the key can undo it. `closing.choice_missing` names
             the items. `goesAhead: true` undoes the cancellation, also during shorter hours: participants keep their seats,
-            and get one message. An activity cannot return after its start.
+            and get one message. An activity cannot return after its start. Nothing returns on a day that stays closed, or
+            that the program or calendar which sends the item has cancelled or removed.
             """
         );
 }

@@ -149,6 +149,13 @@ public interface IOfferingGrain : IHasDeadlines, IRemovableFromNetwork
     Task<OrganisationId?> GetCentreIfEnded(CancellationToken cancellation);
 
     /// <summary>
+    /// Returns true if the program or calendar that sends it has ended it, or has cancelled this day. False for callers
+    /// outside its owner.
+    /// </summary>
+    [Alias("is-cancelled-by-sender")]
+    Task<bool> IsCancelledBySender(Caller by, DateOnly day, CancellationToken cancellation);
+
+    /// <summary>
     /// Returns how its present times misstate the days from <paramref name="first"/> until now. Empty for callers
     /// outside its owner.
     /// </summary>

@@ -113,6 +113,10 @@ internal sealed partial record Offering
     public bool HasChangesToShow(Caller by, DateOnly since) =>
         Facts is not null && by.MayReadFor(Owner) && Oslo.DayOf(Changed) >= since;
 
+    /// <summary>True if a sender has ended it or cancelled this day, also while staff had the day cancelled.</summary>
+    public bool IsCancelledBySender(DateOnly day) =>
+        EndedBy is not null || Sent.Any(it => new WeeklyTimes(Times: [], it.Dates).IsClosedOn(day));
+
     /// <summary>The first step of <see cref="Edit"/>: the facts to validate.</summary>
     /// <param name="stored">The current facts with their texts; null if the caller may not see them.</param>
     public Outcome<SentFacts> ToSentFacts(OfferingFacts facts, OfferingFacts? stored, OfferingEditOptions options)

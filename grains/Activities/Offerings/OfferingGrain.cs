@@ -261,6 +261,12 @@ internal sealed partial class OfferingGrain(
         return current.State.IsEndPublic ? current.State.Owner : null;
     }
 
+    public async Task<bool> IsCancelledBySender(Caller by, DateOnly day, CancellationToken cancellation)
+    {
+        var current = await Read(cancellation);
+        return Exists && by.MayReadFor(current.State.Owner) && current.State.IsCancelledBySender(day);
+    }
+
     public async Task<PastDateChanges> GetPastDateChanges(Caller by, DateOnly first, CancellationToken cancellation)
     {
         var current = await Read(cancellation);

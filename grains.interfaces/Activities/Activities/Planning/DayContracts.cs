@@ -24,6 +24,10 @@ public sealed partial record ActivityDayView(int? Attended)
     /// <summary>True if the caller may open the list of participants.</summary>
     [Id(4)]
     public bool CanReadParticipants { get; init; }
+
+    /// <summary>True if it is cancelled, and the program or calendar that sends it no longer has it.</summary>
+    [Id(5)]
+    public bool IsCancelledBySender { get; init; }
 }
 
 /// <summary>The request to cancel days of an activity, or to undo that.</summary>

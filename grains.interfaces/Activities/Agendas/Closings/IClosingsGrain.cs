@@ -25,4 +25,8 @@ public interface IClosingsGrain : IOutboxOwner
     /// <summary>Returns the programme as it would be with the planned hours, or why these would be refused.</summary>
     [Alias("read"), ResponseTimeout("00:00:30")]
     Task<Outcome<ScopedProgramme>> PreviewProgramme(Caller by, ClosingScope scope, CancellationToken cancellation);
+
+    /// <summary>Returns the programme as it is, with what a reopening can bring back. Ignores the choices.</summary>
+    [Alias("preview-reopening"), ResponseTimeout("00:00:30")]
+    Task<Outcome<ScopedProgramme>> PreviewReopening(Caller by, DayReopening reopening, CancellationToken cancellation);
 }

@@ -73,6 +73,10 @@ public sealed partial record ProgrammeEntry(
     [Id(5)]
     public bool IsOutsideHours { get; init; }
 
+    /// <summary>In the programme of a reopening: true if another closing keeps its day closed.</summary>
+    [Id(6)]
+    public bool StaysClosed { get; init; }
+
     /// <summary>True if a closing or shorter hours concern it.</summary>
     public bool IsAffectedByClosing => Closing != ClosingEffect.None && (IsOwn || IsInHouse);
 

@@ -77,11 +77,14 @@ internal sealed partial record Activity
 
         var meetings = MeetingDaysOrPeriod();
         var missingDays = days.Except(meetings.Select(it => it.Day)).Count();
-        var namesAllDays = meetings.All(it => days.Contains(it.Day));
+        var withdrawn = meetings.Select(it => it.Day).Where(IsWithdrawnBySender).ToArray();
+        var namesAllDays = meetings.All(it => days.Contains(it.Day) || withdrawn.Contains(it.Day));
         var change = ShapeChangeTo(Enum.Parse<ActivityShape>(Format.ToString()), reason.Body);
         return HaltState switch
         {
             ActivityHaltState.None when missingDays == 0 => Decision.AlreadySo,
+            ActivityHaltState.None when dropped.Any(it => IsWithdrawnBySender(Oslo.DayOf(it.Day.Starts))) =>
+                ActivityRefusals.WrongDays,
             ActivityHaltState.None when missingDays == dropped.Length => AddDaysAgain(
                 by,
                 dropped,
@@ -92,8 +95,9 @@ internal sealed partial record Activity
             ActivityHaltState.None => ActivityRefusals.WrongDays,
 
             // One day must not bring back a whole course.
-            ActivityHaltState.Cancelled when namesAllDays => meetings[0].Starts > now
-                ? DecideScheduleChange(by, basedOn: null, change, reason.Hash, now)
+            ActivityHaltState.Cancelled when namesAllDays && withdrawn.Length < meetings.Length => meetings[0].Starts
+            > now
+                ? DecideScheduleChange(by, basedOn: null, WithoutDays(change, withdrawn), reason.Hash, now)
                 : ActivityRefusals.DateToCome,
             _ => ActivityRefusals.IsHalted,
         };
@@ -124,11 +128,13 @@ internal sealed partial record Activity
         var anyReason = StoredTextFactory.FromBody("text");
         var cancellation = CancelDays(by, [day], anyReason, now);
         var restoration = RestoreDays(by, [day], anyReason, dropped is null ? [] : [dropped], now);
+        var isCancelled = HaltState == ActivityHaltState.Cancelled || !MeetingDaysOrPeriod().Any(it => it.Day == day);
         var isUncounted = Reporting.HeadCount is null && PoolViews.Of(this) is [{ Attended: 0 }];
         return new(IsOrganiserOrInvitee(by) ? AttendanceOn(day, now) : null)
         {
             CanCancel = !cancellation.Events.IsDefaultOrEmpty,
-            CanRestore = !restoration.Events.IsDefaultOrEmpty,
+            CanRestore = !restoration.Events.IsDefaultOrEmpty && !IsWithdrawnBySender(day),
+            IsCancelledBySender = isCancelled && IsWithdrawnBySender(day),
             LosesSessions = dropped is { LosesSessions: true },
             NeedsCount =
                 isUncounted && Schedule.IsPast(now) && this.RecordAsHeld(by, basedOn: null, now).Refusal is null,
@@ -186,6 +192,12 @@ internal sealed partial record Activity
 
     private ScheduleChange ShapeChangeTo(ActivityShape shape, string reason) =>
         new(shape, Physical: null, Digital: null, Starts: null, Ends: null, UnansweredChoiceRule, reason);
+
+    private static ScheduleChange WithoutDays(ScheduleChange change, DateOnly[] days) =>
+        change with
+        {
+            Days = [.. days.Select(day => new DayMove(day, Starts: null))],
+        };
 
     /// <summary>A course has one head count, which stands for each day on which somebody counted.</summary>
     private int? AttendanceOn(DateOnly day, DateTimeOffset now)

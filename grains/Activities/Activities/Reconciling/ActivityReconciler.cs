@@ -107,9 +107,14 @@ internal sealed class ActivityReconciler(
     public ReconciliationPlan Plan()
     {
         var changed = ChangedBySender;
-        return changed.IsEmpty && reconciliation.Ticked is null or []
-            ? ReconciliationPlan.Nothing
-            : ReconciliationPlan.Of(reconciliation, Compare(), changed);
+        if (changed.IsEmpty && reconciliation.Ticked is null or [])
+        {
+            return ReconciliationPlan.Nothing;
+        }
+
+        var plan = ReconciliationPlan.Of(reconciliation, Compare(), changed);
+        var hasNewTimes = reconciliation.Sender == ProgrammeSender.Program && changed.Contains(ProgrammeField.Times);
+        return hasNewTimes && Days.MovesCancelledDay ? plan.WithWaiting(ProgrammeField.Times) : plan;
     }
 
     /// <summary>The answer to a sender that has nothing new to record; otherwise null.</summary>
@@ -189,7 +194,17 @@ internal sealed class ActivityReconciler(
     {
         var wasUnconfirmed = activity.ScheduleDoubts.IsUnconfirmed;
         var isUnconfirmed = plan.LeavesUnconfirmed(reconciliation, wasUnconfirmed);
-        ImmutableArray<ActivityEvent> events = plan.Settled.IsEmpty ? [] : [new ActivitySent(Remember(plan.Settled))];
+        var sent = Remember(plan.Settled);
+        var hasTimesInPart = plan.Applied.Intersect(plan.Waiting).Contains(ProgrammeField.Times);
+        if (hasTimesInPart)
+        {
+            sent = sent with { Days = WantedDays.DaysOf(wanted) };
+        }
+
+        // A withdrawn day must not return with a cancelled course, although the sender's times wait.
+        var withdrawsOtherDays = !Days.Withdrawn.SequenceEqual(_sent.WithdrawnDays ?? []);
+        var hasNews = !plan.Settled.IsEmpty || hasTimesInPart || withdrawsOtherDays;
+        ImmutableArray<ActivityEvent> events = hasNews ? [new ActivitySent(sent)] : [];
         return isUnconfirmed == wasUnconfirmed ? events : events.Add(new ActivityDoubted(isUnconfirmed, now));
     }
 
@@ -245,5 +260,6 @@ internal sealed class ActivityReconciler(
         {
             State = fields.Contains(ProgrammeField.State) ? wanted.State : _sent.State,
             Days = fields.Contains(ProgrammeField.Times) ? WantedDays.DaysOf(wanted) : _sent.Days,
+            WithdrawnDays = WantedFields.NullIfEmpty(Days.Withdrawn),
         };
 }

@@ -41,6 +41,47 @@ internal sealed class WantedDays(Schedule schedule, WantedActivity wanted, SentP
         }
     }
 
+    /// <summary>True if the sender has other hours for a coming day that staff have cancelled.</summary>
+    public bool MovesCancelledDay
+    {
+        get
+        {
+            var cancelled = CancelledByStaff.Where(it => it.Ends > now).ToArray();
+            if (cancelled.Length == 0 || wanted.Time is null || wanted.Sessions is null)
+            {
+                return false;
+            }
+
+            var whole = ActivityChange.None with { Time = wanted.Time, Programme = wanted.Sessions };
+            var facts = ScheduleEdits.Apply(schedule, ScheduleEdits.FillOmitted(schedule, whole, now), now).Value;
+            var days = facts is null ? [] : PlannedDays.MeetingDays(facts.Times, facts.Programme);
+            return days.Any(day => cancelled.Any(it => it.Day == day.Day && it != day));
+        }
+    }
+
+    /// <summary>The days that the sender has taken out of its sessions, now or earlier. In order.</summary>
+    public ImmutableArray<DateOnly> Withdrawn
+    {
+        get
+        {
+            var earlier = sent.WithdrawnDays ?? [];
+            if (wanted.Time is null)
+            {
+                return earlier;
+            }
+
+            var named = DaysOf(wanted);
+            if (named.IsEmpty && InstantOf(wanted.Time.Starts) is { } starts)
+            {
+                named = [Oslo.DayOf(starts)];
+            }
+
+            var replaced = wanted.Sessions is null ? [] : sent.Days ?? [];
+            var coming = replaced.Where(day => day >= Oslo.DayOf(now));
+            return [.. earlier.Union(coming).Except(named).Order()];
+        }
+    }
+
     private bool IsOneTimeForCourse => schedule.MeetingDays.Length > 1 && wanted.Sessions is null;
 
     /// <summary>The sender's sessions, without those on days that staff have cancelled.</summary>
@@ -48,12 +89,15 @@ internal sealed class WantedDays(Schedule schedule, WantedActivity wanted, SentP
     {
         get
         {
-            var dropped = (schedule.History?.Dropped ?? []).Select(it => it.Day);
-            var stillDropped = dropped.Except(schedule.MeetingDays.Select(it => it.Day));
-            var cancelledByStaff = stillDropped.Where(day => sent.Days?.Contains(day) != false).ToArray();
-            return (wanted.Sessions ?? []).RemoveAll(it => DayOf(it) is { } day && cancelledByStaff.Contains(day));
+            var cancelled = CancelledByStaff.Select(it => it.Day).ToArray();
+            return (wanted.Sessions ?? []).RemoveAll(it => DayOf(it) is { } day && cancelled.Contains(day));
         }
     }
+
+    private IEnumerable<ActivityDay> CancelledByStaff =>
+        from dropped in schedule.History?.Dropped ?? []
+        where !schedule.MeetingDays.Any(it => it.Day == dropped.Day) && sent.Days?.Contains(dropped.Day) != false
+        select new ActivityDay(dropped.Day, dropped.Starts, dropped.Ends);
 
     public static ImmutableArray<DateOnly> DaysOf(WantedActivity wanted) =>
         [.. (wanted.Sessions ?? []).Select(DayOf).OfType<DateOnly>().Distinct()];

@@ -53,6 +53,26 @@ internal sealed class ClosingPlan(DayClosing closing, ScopedProgramme programme)
         }
     }
 
+    /// <summary>"Goes ahead" answered an earlier closing, so a new one treats the entry as if nobody had chosen.</summary>
+    /// <param name="storedHours">The opening hours as they are; null for none.</param>
+    public IEnumerable<ClosingStep> LapsedExemptions(WeeklyTimes? storedHours)
+    {
+        if (Hours is not { IsClosing: true } || HasHours(storedHours))
+        {
+            return [];
+        }
+
+        var lapsed = OpenEntries(goesAhead: null)
+            .Where(it => it is { IsOwn: true, Closing: ClosingEffect.Exempt, IsHouseClosed: true })
+            .ToArray();
+        var heldInPart = lapsed
+            .Where(it => it is { Occurrence.Activity: null, IsInHouse: true } && !CanLeaveToClosing(it, lapsed))
+            .ToArray();
+        var cancelled = heldInPart.GroupBy(GroupOf, (id, dates) => ClosingStep.CancelGroup(id, dates, closing.Reason));
+        var steps = ClosingStep.EndExemptions([.. lapsed.Except(heldInPart)]).Concat(cancelled);
+        return steps.Select(it => it with { Name = $"lapsed:{it.Name}" });
+    }
+
     /// <param name="storedHours">The opening hours as they are; null for none.</param>
     public Refusal? Check(Caller by, WeeklyTimes? storedHours)
     {
@@ -70,10 +90,12 @@ internal sealed class ClosingPlan(DayClosing closing, ScopedProgramme programme)
     private static OfferingId GroupOf(ProgrammeEntry entry) => entry.Occurrence.Offering!.Id;
 
     /// <summary>A form that is sent twice, or that agrees with a colleague's, overrules nobody.</summary>
-    private bool IsFulfilled(WeeklyTimes? storedHours)
+    private bool IsFulfilled(WeeklyTimes? storedHours) =>
+        HasHours(storedHours) && !Exemptions.Concat(ActivityCancellations).Concat(GroupCancellations).Any();
+
+    private bool HasHours(WeeklyTimes? storedHours)
     {
-        var hasHours = Hours is not { } wanted || storedHours?.Exceptions.Any(it => IsSame(it, wanted)) == true;
-        return hasHours && !Exemptions.Concat(ActivityCancellations).Concat(GroupCancellations).Any();
+        return Hours is not { } wanted || storedHours?.Exceptions.Any(it => IsSame(it, wanted)) == true;
 
         static bool IsSame(WeeklyException stored, WeeklyException sent) =>
             stored == sent with { OnClosedDays = sent.OnClosedDays ?? stored.OnClosedDays };
@@ -90,7 +112,8 @@ internal sealed class ClosingPlan(DayClosing closing, ScopedProgramme programme)
             && sameDay.All(it => it.IsCalledOff || cancelled.Contains(it));
     }
 
-    private IEnumerable<ProgrammeEntry> OpenEntries(bool goesAhead) =>
+    /// <param name="goesAhead">Null for the entries without a choice.</param>
+    private IEnumerable<ProgrammeEntry> OpenEntries(bool? goesAhead) =>
         programme.Entries.Where(it => IsOpen(it) && _chosen.GoesAhead(it) == goesAhead);
 
     private bool IsOpen(ProgrammeEntry entry) => entry.IsOpenToChoice && closing.Scope.AsksAbout(entry);

@@ -1,3 +1,4 @@
+using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Journals;
 using NetworkBackend.Weekly;
 
@@ -29,6 +30,7 @@ internal sealed class ClosingRun(IGrainFactory grains, OrganisationId organisati
         // A group's own time can reappear when its activity is cancelled.
         plan = new(closing, await Read(scope));
         await Send(plan.GroupCancellations);
+        await Send(plan.LapsedExemptions(await LoadWeek()));
         if (plan.Hours is { } hours)
         {
             await Send([ClosingStep.SaveHours(organisation, hours, overlap)]);
@@ -48,14 +50,14 @@ internal sealed class ClosingRun(IGrainFactory grains, OrganisationId organisati
             await Send([ClosingStep.OpenHouse(organisation, house)]);
         }
 
-        ReopeningPlan plan = new(reopening, await Read(reopening.Scope), clock.Now());
+        ReopeningPlan plan = new(reopening, await ReadAfterOpening(reopening), clock.Now());
         await Send(plan.GroupRestorations);
         await Send(plan.Exemptions);
         await grains.VenueChangeRelay.RelayPendingChanges(CancellationToken.None);
         await Send(plan.ActivityRestorations);
         if (reopening.House is not null)
         {
-            await Send(plan.EndedExemptions(command.By, organisation));
+            await Send(plan.EndedExemptions(command.By));
         }
     }
 
@@ -70,6 +72,24 @@ internal sealed class ClosingRun(IGrainFactory grains, OrganisationId organisati
             CancellationToken.None
         );
         return new(entries.Succeeded ? entries.Value : [], Version: "");
+    }
+
+    private async Task<ScopedProgramme> ReadAfterOpening(DayReopening reopening)
+    {
+        var programme = await Read(reopening.Scope);
+        if (reopening.House is null || await LoadWeek() is not { } week)
+        {
+            return programme;
+        }
+
+        return new RemainingClosings(week, Oslo.DayOf(clock.GetUtcNow())).MarkEntries(programme);
+    }
+
+    /// <summary>Null if the organisation has no opening hours.</summary>
+    private async Task<WeeklyTimes?> LoadWeek()
+    {
+        var hours = await grains.Hours(organisation).Get(CancellationToken.None);
+        return hours.Value?.Hours.Week;
     }
 
     private async Task Send(IEnumerable<ClosingStep> steps)

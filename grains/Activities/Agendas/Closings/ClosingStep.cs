@@ -15,6 +15,24 @@ internal sealed record ClosingStep(string Name, Func<IGrainFactory, Command, Tas
             grains.Activity(id).ExemptFromClosing(command, new(days), CancellationToken.None)
         );
 
+    /// <summary>Lets those of an organisation's own entries that go ahead follow its hours again.</summary>
+    public static IEnumerable<ClosingStep> EndExemptions(ProgrammeEntry[] entries)
+    {
+        var activities =
+            from item in ChosenProgramme.DaysByActivity(entries)
+            from day in item.Days
+            where item.Activity.Doubts.Overruled.Contains(new OverruledClosing(item.Activity.Owner, day))
+            select EndExemptionOfActivity(item.Activity.Id, day);
+        var groups =
+            from entry in entries
+            where entry.OfferingFollowsHours
+            let offering = entry.Occurrence.Offering!
+            where offering.Facts.Times.ScheduleOn(entry.Occurrence.Day).Exception is { DespiteClosing: true }
+            group entry by offering.Id into dates
+            select ExemptGroup(dates.Key, dates, goesOn: false);
+        return activities.Concat(groups);
+    }
+
     public static ClosingStep EndExemptionOfActivity(ActivityId id, DateOnly day) =>
         new(FormattableString.Invariant($"follow:{id}:{day:O}"), (grains, command) =>
             RefusalOf(grains.Activity(id).OverruleVenueClosing(command, day, goesOn: false, CancellationToken.None))

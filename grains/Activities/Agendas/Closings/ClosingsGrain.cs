@@ -45,6 +45,12 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
         CancellationToken cancellation
     ) => await Read(by, scope, await LoadHours(cancellation), cancellation);
 
+    public async Task<Outcome<ScopedProgramme>> PreviewReopening(
+        Caller by,
+        DayReopening reopening,
+        CancellationToken cancellation
+    ) => await ReadForReopening(by, reopening, await LoadHours(cancellation), cancellation);
+
     public async Task<bool> DispatchOutbox(CancellationToken cancellation)
     {
         await FinishAccepted();
@@ -112,7 +118,7 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
             return refusal;
         }
 
-        var programme = await Read(by, reopening.Scope, hours, cancellation);
+        var programme = await ReadForReopening(by, reopening, hours, cancellation);
         return programme.Refusal ?? new ReopeningPlan(reopening, programme.Value!, clock.Now()).Check(by, hours?.Hours);
     }
 
@@ -184,6 +190,24 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
             entries,
             ClosingProgramme.VersionOf(entries, scope, hours?.Version ?? 0, clock.Now())
         ));
+    }
+
+    private async Task<Outcome<ScopedProgramme>> ReadForReopening(
+        Caller by,
+        DayReopening reopening,
+        HoursView? hours,
+        CancellationToken cancellation
+    )
+    {
+        var programme = await Read(by, reopening.Scope, hours, cancellation);
+        if (reopening.House is not { } house || hours is null)
+        {
+            return programme;
+        }
+
+        var today = Oslo.DayOf(clock.GetUtcNow());
+        RemainingClosings remaining = new(hours.Hours.WeekAfter(house, today), today);
+        return programme.Select(remaining.MarkEntries);
     }
 
     private async Task<HoursView?> LoadHours(CancellationToken cancellation)

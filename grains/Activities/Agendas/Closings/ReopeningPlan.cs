@@ -19,7 +19,7 @@ internal sealed class ReopeningPlan(DayReopening reopening, ScopedProgramme prog
         group entry by offering.Id into dates
         select ClosingStep.RestoreGroup(dates.Key, dates);
 
-    /// <summary>What staff bring back takes place, also if the house has shorter hours or stays closed.</summary>
+    /// <summary>What staff bring back takes place, also during shorter hours, or as one row of a closed day.</summary>
     public IEnumerable<ClosingStep> Exemptions
     {
         get
@@ -46,25 +46,13 @@ internal sealed class ReopeningPlan(DayReopening reopening, ScopedProgramme prog
         programme.Entries.Where(it => CanReturn(it) && _chosen.GoesAhead(it) == true);
 
     /// <summary>"Goes ahead" answered the closing that has gone, and must not answer the next one.</summary>
-    public IEnumerable<ClosingStep> EndedExemptions(Caller by, OrganisationId centre)
+    public IEnumerable<ClosingStep> EndedExemptions(Caller by)
     {
         var open = programme
             .Entries.Where(it => it is { IsOwn: true, Closing: ClosingEffect.None } && it.Occurrence.Ends > now)
             .Where(it => ChosenProgramme.MayChange(by, it))
             .ToArray();
-        var activities =
-            from item in ChosenProgramme.DaysByActivity(open)
-            from day in item.Days
-            where item.Activity.Doubts.Overruled.Contains(new OverruledClosing(centre, day))
-            select ClosingStep.EndExemptionOfActivity(item.Activity.Id, day);
-        var groups =
-            from entry in open
-            where entry.OfferingFollowsHours
-            let offering = entry.Occurrence.Offering!
-            where offering.Facts.Times.ScheduleOn(entry.Occurrence.Day).Exception is { DespiteClosing: true }
-            group entry by offering.Id into dates
-            select ClosingStep.ExemptGroup(dates.Key, dates, goesOn: false);
-        return activities.Concat(groups);
+        return ClosingStep.EndExemptions(open);
     }
 
     /// <param name="storedHours">The opening hours as they are; null for none.</param>
@@ -98,7 +86,9 @@ internal sealed class ReopeningPlan(DayReopening reopening, ScopedProgramme prog
     private bool NeedsExemption(ProgrammeEntry entry)
     {
         var isChosen = _chosen.GoesAhead(entry) == true && reopening.Scope.Includes(entry);
-        return isChosen && entry.IsOutsideHours && (CanReturn(entry) || WaitsForChoice(entry));
+        return isChosen
+            && entry is { IsOutsideHours: true, StaysClosed: false }
+            && (CanReturn(entry) || WaitsForChoice(entry));
     }
 
     /// <summary>An exemption is for a whole day, and must not bring back a time that nobody has chosen.</summary>

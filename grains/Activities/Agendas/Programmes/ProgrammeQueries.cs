@@ -158,10 +158,24 @@ internal sealed class ProgrammeQueries(
         {
             var day = await ReadDay(by, programme, occurrence, cancellation);
             var canRestore = day.CanRestore || CanRestoreWholeCourse(by, occurrence.Activity, period);
-            entries.Add(programme.ToEntry(occurrence, day with { CanRestore = canRestore }));
+            var isBySender = day.IsCancelledBySender || await IsGroupCancelledBySender(by, occurrence, cancellation);
+            var view = day with { CanRestore = canRestore && !isBySender, IsCancelledBySender = isBySender };
+            entries.Add(programme.ToEntry(occurrence, view));
         }
 
         return [.. entries];
+    }
+
+    /// <summary>True also for the activity that gives seats to such a date.</summary>
+    private async Task<bool> IsGroupCancelledBySender(Caller by, Occurrence occurrence, CancellationToken cancellation)
+    {
+        var group = occurrence.Offering?.Id ?? occurrence.Activity?.Profile.Offering;
+        if (group is not { } id || occurrence is not { IsCancelled: true, Cause: OccurrenceCause.CalledOff })
+        {
+            return false;
+        }
+
+        return await GrainFactory.Offering(id).IsCancelledBySender(by, occurrence.Day, cancellation);
     }
 
     /// <summary>No single day brings back a cancelled course, but a period with all of them does.</summary>

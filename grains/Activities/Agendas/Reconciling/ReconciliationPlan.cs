@@ -1,3 +1,5 @@
+using NetworkBackend.Weekly;
+
 namespace NetworkBackend.Agendas;
 
 /// <summary>Which of the differences between an item and its sender are applied. Pure.</summary>
@@ -11,6 +13,9 @@ internal sealed record ReconciliationPlan(
 )
 {
     public static ReconciliationPlan Nothing { get; } = new(Applied: [], Waiting: [], Settled: []);
+
+    /// <summary>The sender's single dates of an offering that wait, although its others may be settled.</summary>
+    public ImmutableArray<WeeklyException> WaitingDates { get; init; } = [];
 
     /// <param name="changedBySender">The fields that the sender has changed, whether or not they differ.</param>
     public static ReconciliationPlan Of(
@@ -39,6 +44,14 @@ internal sealed record ReconciliationPlan(
             { Sender: ProgrammeSender.Program } => true,
             { Sender: ProgrammeSender.Calendar } => !hasSignUps && IsAboutDates(difference.Field),
             _ => false,
+        };
+
+    /// <summary>A part of the field cannot be applied, so the sender's next request tries it again.</summary>
+    public ReconciliationPlan WithWaiting(ProgrammeField field) =>
+        this with
+        {
+            Waiting = [.. Waiting.Union([field])],
+            Settled = Settled.Remove(field),
         };
 
     /// <summary>Whether people are asked to ring first afterwards. Only a calendar says that.</summary>

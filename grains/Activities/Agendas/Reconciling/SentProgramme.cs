@@ -27,6 +27,9 @@ internal sealed record SentProgramme(ProgrammeSender Sender)
     /// <summary>Its lines about an offering's single dates.</summary>
     public ImmutableArray<NoteDigest> Notes { get; init; } = [];
 
+    /// <summary>The days on which it once sent a session, and no longer does; null for none.</summary>
+    public ImmutableArray<DateOnly>? WithdrawnDays { get; init; }
+
     /// <summary>What a sender has said; nothing if it is not among them.</summary>
     public static SentProgramme Of(ProgrammeSender sender, ImmutableArray<SentProgramme> all) =>
         all.FirstOrDefault(it => it.Sender == sender) ?? new(sender);

@@ -77,7 +77,8 @@ internal sealed class OfferingReconciler(
 
     public Decision<OfferingEvent> Create(Caller by, PreparedOffering prepared)
     {
-        var sent = Remember(ChangedBySender, WeeklyTimes.None, prepared.Facts.Times);
+        var plan = ReconciliationPlan.Nothing with { Settled = ChangedBySender };
+        var sent = Remember(plan, WeeklyTimes.None, prepared.Facts.Times);
         return offering
             .Create(by, reconciliation.Owner, prepared, publish: false, now)
             .Then(_ => new OfferingSent(sent))
@@ -112,7 +113,8 @@ internal sealed class OfferingReconciler(
     /// <summary>Which of the differences are applied, and which wait for staff.</summary>
     public Outcome<ReconciliationPlan> Plan(OfferingFacts stored, bool hasSignUps) =>
         Compare(stored, hasSignUps)
-            .Select(it => ReportWithheldPlace(ReconciliationPlan.Of(reconciliation, it, ChangedBySender), stored));
+            .Select(it => ReportWithheldPlace(ReconciliationPlan.Of(reconciliation, it, ChangedBySender), stored))
+            .Select(it => ReportBlockedDates(it, stored));
 
     /// <summary>The facts after a plan; null if it changes none.</summary>
     public SentFacts? ToChangedFacts(OfferingFacts stored, ReconciliationPlan plan)
@@ -143,7 +145,7 @@ internal sealed class OfferingReconciler(
         List<OfferingEvent> events = [];
         if (!plan.Settled.IsEmpty)
         {
-            events.Add(new OfferingSent(Remember(plan.Settled, before, after)));
+            events.Add(new OfferingSent(Remember(plan, before, after)));
         }
 
         if (isUnconfirmed != offering.IsUnconfirmed)
@@ -180,6 +182,22 @@ internal sealed class OfferingReconciler(
                 Waiting = plan.Waiting.Add(ProgrammeField.Place),
             }
             : plan;
+    }
+
+    /// <summary>A program's new hours for a date that staff have cancelled wait until the date is back.</summary>
+    private ReconciliationPlan ReportBlockedDates(ReconciliationPlan plan, OfferingFacts stored)
+    {
+        var blocked = Schedule.FindBlockedDates(stored.Times);
+        var hasNewDates =
+            reconciliation.Sender == ProgrammeSender.Program && plan.Settled.Contains(ProgrammeField.Dates);
+        if (!hasNewDates || blocked.IsEmpty)
+        {
+            return plan;
+        }
+
+        var waiting = plan.WithWaiting(ProgrammeField.Dates) with { WaitingDates = blocked };
+        var hasOtherChanges = Schedule.HasChangedDatesExcept(blocked) || Notes.HaveChanged;
+        return hasOtherChanges ? waiting with { Settled = plan.Settled } : waiting;
     }
 
     /// <summary>The facts with the wanted values of some fields.</summary>
@@ -281,9 +299,10 @@ internal sealed class OfferingReconciler(
         return facts with { Texts = facts.Texts.RemoveAll(it => withdrawn.Contains(it.Language)) };
     }
 
-    private SentProgramme Remember(ImmutableArray<ProgrammeField> fields, WeeklyTimes before, WeeklyTimes after)
+    private SentProgramme Remember(ReconciliationPlan plan, WeeklyTimes before, WeeklyTimes after)
     {
-        var sent = Schedule.Remember(fields, before, after).WithDigests(_digests, fields);
+        var fields = plan.Settled;
+        var sent = Schedule.Remember(plan, before, after).WithDigests(_digests, fields);
         if (fields.Contains(ProgrammeField.Translations))
         {
             sent = sent with { Languages = [.. wanted.Translations!.Value.Select(it => it.Language)] };

@@ -26,14 +26,27 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
         }
     }
 
-    public bool HasChangedDates =>
-        wanted.Dates is not null && !ComingDates.Select(KeyOf).ToHashSet().SetEquals(sent.Dates.Where(IsComing));
+    public bool HasChangedDates => HasChangedDatesExcept(waiting: []);
 
     private DateOnly Today => Oslo.DayOf(now);
 
     private WeeklyTimes SentTimes => new(wanted.Times ?? [], Exceptions: [], wanted.Period?.From, wanted.Period?.Until);
 
     private IEnumerable<WeeklyException> ComingDates => (wanted.Dates ?? []).Where(IsComing);
+
+    public bool HasChangedDatesExcept(ImmutableArray<WeeklyException> waiting) =>
+        wanted.Dates is not null
+        && !ComingDates.Except(waiting).Select(KeyOf).ToHashSet().SetEquals(sent.Dates.Where(IsComing));
+
+    /// <summary>The sender's new hours for dates that staff have cancelled.</summary>
+    public ImmutableArray<WeeklyException> FindBlockedDates(WeeklyTimes stored) =>
+        [
+            .. from date in ComingDates
+            where !date.Times.IsEmpty && !sent.Dates.Contains(KeyOf(date))
+            where stored.Exceptions.Any(it => IsBlockingCancellation(it, date))
+            where !stored.Exceptions.Any(it => KeyOf(it) == KeyOf(date))
+            select date,
+        ];
 
     /// <summary>What is wrong with the sender's own times and dates, naming their positions.</summary>
     public Refusal? Check(WeeklyTimes stored)
@@ -115,8 +128,9 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
 
     /// <param name="before">The offering's times before the fields were applied.</param>
     /// <param name="after">The same afterwards.</param>
-    public SentProgramme Remember(ImmutableArray<ProgrammeField> fields, WeeklyTimes before, WeeklyTimes after)
+    public SentProgramme Remember(ReconciliationPlan plan, WeeklyTimes before, WeeklyTimes after)
     {
+        var fields = plan.Settled;
         var withTimes = fields.Contains(ProgrammeField.Times) ? sent with { Times = SentTimes } : sent;
         if (!fields.Contains(ProgrammeField.Dates))
         {
@@ -126,7 +140,8 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
         var earlier = before.Exceptions.Select(KeyOf).ToArray();
         var later = after.Exceptions.Select(KeyOf).ToArray();
         var own = sent.OwnDates.Except(earlier.Except(later)).Union(later.Except(earlier));
-        return withTimes with { Dates = [.. ComingDates.Select(KeyOf)], OwnDates = [.. own.Where(IsComing)] };
+        var settled = ComingDates.Except(plan.WaitingDates);
+        return withTimes with { Dates = [.. settled.Select(KeyOf)], OwnDates = [.. own.Where(IsComing)] };
     }
 
     /// <summary>The wanted times with the stored period and rhythm, as far as the sender says nothing about them.</summary>

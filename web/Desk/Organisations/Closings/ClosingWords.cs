@@ -209,6 +209,16 @@ internal static class ClosingWords
             "Er flytta, eller avlyst for alle dagar. Det endrar du på sida til aktiviteten.",
             "Has been moved, or cancelled for all its days. Change that on the activity’s own page."];
 
+        public string AnotherClosingStays => words[
+            "Forblir avlyst, for en annen stenging gjelder fortsatt.",
+            "Blir verande avlyst, for ei anna stenging gjeld framleis.",
+            "Stays cancelled, because another closing still applies."];
+
+        public string CancelledInOtherSystem => words[
+            "Forblir avlyst, for det er avlyst eller tatt bort i systemet eller kalenderen det kommer fra.",
+            "Blir verande avlyst, for det er avlyst eller teke bort i systemet eller kalenderen det kjem frå.",
+            "Stays cancelled, because the system or calendar that it comes from has cancelled or removed it."];
+
         public string NothingCanReturn => words[
             "Det er ingen avlysning å angre her.",
             "Det er inga avlysing å angre her.",

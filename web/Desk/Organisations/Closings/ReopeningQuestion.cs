@@ -16,17 +16,23 @@ public sealed record ReopeningQuestion(string FormPath, ClosingScope Scope, Reop
     /// <summary>Today, if the question is about opening the house today; else null.</summary>
     public TodaysProgramme? Today { get; init; }
 
-    /// <summary>The organisation's own cancellations.</summary>
+    /// <summary>The organisation's own cancellations. Days that cannot return have a row of their own.</summary>
     internal ImmutableArray<ProgrammeRow> Rows =>
-        ProgrammeRow.GroupEntries(Programme.Entries.Where(Scope.AsksToRestore));
+        [
+            .. Programme
+                .Entries.Where(Scope.AsksToRestore)
+                .GroupBy(it => (it.StaysClosed, it.Day.IsCancelledBySender))
+                .SelectMany(it => ProgrammeRow.GroupEntries(it)),
+        ];
 
     internal static bool CanReturn(ProgrammeRow row) => row.Entries.Any(it => it.Day.CanRestore);
 
     internal async Task<ReopeningQuestion> WithProgramme(DeskRequest request, CancellationToken cancellation)
     {
+        DayReopening unanswered = new(Scope, Choices: [], House);
         var read = await request
             .Context.Grains.Closings(request.Organisation)
-            .PreviewProgramme(request.By, Scope, cancellation);
+            .PreviewReopening(request.By, unanswered, cancellation);
         var programme = read.Value ?? Programme;
         var coming = programme.Entries.RemoveAll(it => it.Occurrence.Ends <= request.Context.Site.Now);
         return this with { Programme = programme with { Entries = coming } };

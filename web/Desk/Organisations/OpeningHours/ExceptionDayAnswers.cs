@@ -108,7 +108,7 @@ internal sealed class ExceptionDayAnswers(
             .WithShareOffer(exception.Date, exception.Last);
     }
 
-    /// <summary>An exception that a colleague has removed meanwhile stays away.</summary>
+    /// <summary>An exception that a colleague has removed meanwhile stays away, and a newer one stays.</summary>
     private async Task<DeskResponse> RemoveException(DeskRequest request, CancellationToken cancellation)
     {
         var stored = await grains.Hours(request.Organisation).Get(cancellation);
@@ -116,6 +116,12 @@ internal sealed class ExceptionDayAnswers(
         if (OtherDaysForm.FindChosen(request, OtherDaysForm.Remove, week) is not { } exception)
         {
             return DeskResponse.Redirect(request.Context.Links.Hours);
+        }
+
+        if (!OtherDaysForm.IsAsShown(request, OtherDaysForm.Remove, exception))
+        {
+            var overtaken = request.WithError(request.Context.Words.OtherDaysWereChanged);
+            return await HoursPages.Render(renderer, overtaken, refusal: null, cancellation);
         }
 
         ReopeningQuestion removal = new(

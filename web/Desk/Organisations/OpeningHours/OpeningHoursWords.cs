@@ -35,6 +35,11 @@ internal static class OpeningHoursWords
         public string Weekday => words["Dag", "Dag", "Day"];
         public string HowOften => words["Hvor ofte", "Kor ofte", "How often"];
         public string TakeAway => words["Ta bort", "Ta bort", "Remove"];
+
+        public string OtherDaysWereChanged => words[
+            "Noen har endret dette siden du åpnet siden, så ingenting er tatt bort. Se hva som står nå.",
+            "Nokon har endra dette sidan du opna sida, så ingenting er teke bort. Sjå kva som står no.",
+            "Someone has changed this since you opened the page, so nothing has been removed. Check what it says now."];
         public string OnHolidays => words[
             "Vi har åpent på helligdager også", "Vi har ope på heilagdagar òg", "We are also open on public holidays"];
         public string CanOneCome => words["Kan folk bare komme?", "Kan folk berre kome?", "Can people drop in?"];

@@ -1,3 +1,4 @@
+using NetworkBackend.Formats.Prose;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Weekly;
 
@@ -17,7 +18,7 @@ internal enum OtherDaysAction
 /// <summary>Reads the forms for days that differ from other weeks.</summary>
 internal static class OtherDaysForm
 {
-    /// <summary>The buttons in the list. Their value is the first and the last day of an exception.</summary>
+    /// <summary>The buttons in the list. Their value begins with <see cref="KeyOf"/> an exception.</summary>
     public const string Remove = "fjern";
     public const string Widen = "utvid";
 
@@ -29,6 +30,8 @@ internal static class OtherDaysForm
 
     /// <summary>The name of the button that erases the reason of days that are over.</summary>
     public const string EraseReason = "slett-grunn";
+
+    private const int VersionLength = 12;
 
     /// <summary>A day can have a break.</summary>
     private static readonly (string Starts, string Ends)[] timeFields =
@@ -97,9 +100,13 @@ internal static class OtherDaysForm
     public static WeeklyTimes WidenChosenException(DeskRequest request, WeeklyTimes week) =>
         FindChosen(request, Widen, week) is { } chosen ? week.With(chosen with { OnClosedDays = true }) : week;
 
-    /// <summary>The exception whose button was pressed; null if it is gone.</summary>
+    /// <summary>The exception that is now on the days whose button was pressed; null if there is none.</summary>
     public static WeeklyException? FindChosen(DeskRequest request, string button, WeeklyTimes week) =>
-        week.Exceptions.FirstOrDefault(it => KeyOf(it) == request.ReadText(button));
+        week.Exceptions.FirstOrDefault(it => request.ReadText(button).StartsWith(KeyOf(it), StringComparison.Ordinal));
+
+    /// <summary>False if a colleague or a program has changed the exception since its button was shown.</summary>
+    public static bool IsAsShown(DeskRequest request, string button, WeeklyException exception) =>
+        request.ReadText(button) == VersionedKeyOf(exception);
 
     /// <summary>The times without the reason whose button was pressed. The days stay as they were.</summary>
     public static WeeklyTimes EraseChosenReason(DeskRequest request, WeeklyTimes week)
@@ -112,4 +119,12 @@ internal static class OtherDaysForm
     /// <summary>Identifies an exception by its days.</summary>
     public static string KeyOf(WeeklyException exception) =>
         FormattableString.Invariant($"{exception.Date:yyyy-MM-dd}/{exception.Last:yyyy-MM-dd}");
+
+    /// <summary>Identifies an exception by its days, and by what it says about them.</summary>
+    public static string VersionedKeyOf(WeeklyException exception)
+    {
+        var times = exception.Times.Select(it => FormattableString.Invariant($"{it.Starts:O}-{it.Ends:O}"));
+        var content = $"{string.Join(',', times)} {exception.AsUsual} {exception.OpensClosedDays} {exception.Reason}";
+        return $"{KeyOf(exception)}/{Digest.Of(content, VersionLength)}";
+    }
 }

@@ -52,6 +52,26 @@ public sealed class ClosingByAProgram(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task a_choice_to_go_ahead_survives_the_same_closing_and_lapses_with_another()
+    {
+        var group = await _day.AddGroup("Kafé", 12);
+        var film = await _day.AddActivity("Kino", 20);
+        await Close(Choice(group, goesAhead: true), Choice(film, goesAhead: true)).IsStatus(200);
+        await Close().IsStatus(200);
+        Assert.Equal(("on", "on"), (await _day.StateOf(group), await _day.StateOf(film)));
+        var longer = new
+        {
+            date = Today,
+            until = $"{_day.Today.AddDays(2):O}",
+            reason = "Brann i huset",
+        };
+
+        await gateway.Operator.Post($"{Hours}/close", longer).IsStatus(200);
+
+        Assert.Equal(("cancelled", "ring-first"), (await _day.StateOf(group), await _day.StateOf(film)));
+    }
+
+    [Fact]
     public async Task a_repeated_request_does_not_close_a_reopened_day()
     {
         var group = await _day.AddGroup("Kafé", 12);

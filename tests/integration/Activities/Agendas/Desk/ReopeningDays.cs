@@ -67,6 +67,59 @@ public sealed class ReopeningDays(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task removing_one_of_two_closings_brings_back_only_what_is_on_an_open_day()
+    {
+        var course = await _day.AddActivity("Kurs", 18, [5, 7, 14]);
+        var group = await _day.AddGroup("Kafé", 12);
+        var online = await _day.AddGroup("Nettgruppe", 12, isOnline: true);
+        await CloseAndCancel(online, first: 7, last: 8);
+        await CloseAndCancel(course, first: 5, last: 7);
+        await Staff.Open($"{_day.Home}/apningstider");
+        await Staff.Press("Ta bort");
+        Staff.Shows("en annen stenging gjelder fortsatt");
+        Staff.ShowsNo("Kafé");
+        Assert.Null(Staff.Page.QuerySelector($"[name='valg-{online}']"));
+
+        await Staff.Press("Åpne likevel", ($"valg-{course}", "likevel"));
+
+        Assert.Equal("on", await _day.StateOf(course, 5));
+        await Assert.AllAsync([course, group, online], async id =>
+            Assert.Equal("cancelled", await _day.StateOf(id, 7))
+        );
+    }
+
+    [Fact]
+    public async Task a_wholly_cancelled_course_does_not_return_while_one_of_its_days_stays_closed()
+    {
+        var course = await _day.AddActivity("Kurs", 18, [5, 7]);
+        await CloseAndCancel(course, first: 5, last: 7);
+        await gateway.Operator.Post($"{Hours}/close", new { date = DateOf(7), until = DateOf(8) }).IsStatus(200);
+        await Staff.Open($"{_day.Home}/apningstider");
+
+        await Staff.Press("Ta bort");
+
+        Assert.Null(Staff.Page.QuerySelector($"[name='valg-{course}']"));
+        Assert.Equal("cancelled", await _day.StateOf(course, 7));
+    }
+
+    [Fact]
+    public async Task an_outdated_page_does_not_remove_a_newer_closing_of_the_same_day()
+    {
+        var group = await _day.AddGroup("Kafé", 12);
+        await gateway.Operator.Post($"{Hours}/close", new { date = DateOf(7), reason = "Møte" }).IsStatus(200);
+        await Staff.Open($"{_day.Home}/apningstider");
+        await gateway.Operator.Post($"{Hours}/close", new { date = DateOf(7), reason = "Gasslekkasje" }).IsStatus(200);
+
+        await Staff.Press("Ta bort");
+
+        Staff.Shows("Noen har endret dette");
+        Staff.Shows("Gasslekkasje");
+        Assert.Equal("cancelled", await _day.StateOf(group, 7));
+        await Staff.Press("Ta bort");
+        Assert.Equal("on", await _day.StateOf(group, 7));
+    }
+
+    [Fact]
     public async Task a_program_must_choose_and_an_evening_that_stays_cancelled_can_return_from_the_page_of_its_course()
     {
         var course = await _day.AddActivity("Kurs", 18, [3, 10]);
