@@ -16,6 +16,7 @@ internal static class AgendaApiRules
             - An activity has one occurrence for each day of its programme, with that day's start and end times. Without
               a programme it has a single occurrence, even if it lasts several days. An activity that has a month but no
               exact date yet is left out.
+            - A day that was cancelled from a course stays listed as `cancelled` until it has ended.
             - If one date of an offering needs sign-up, staff create an activity on that date, and name the offering in
               its `offering` field. That activity replaces the date in the agenda, and the occurrence has the ids of
               both the offering and the activity. If the offering meets several times that day, the activity replaces
@@ -29,7 +30,8 @@ internal static class AgendaApiRules
             that participants subscribe to, such as those under `/calendars/offerings` and `/calendars/appointments`,
             show neither, because a participant's family may see the calendar.
 
-            Closing the centre for a day never cancels an activity. The organisers must cancel it themselves.
+            Closing the centre for a day cancels an activity only if its organisers
+            [choose that](/docs/centres#closeDays).
 
             `guessed` is true if the server had to guess the place, for example from a misspelt name.
 

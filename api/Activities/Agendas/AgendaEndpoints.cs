@@ -81,7 +81,7 @@ internal sealed class AgendaEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var agendaSelection = filter.Selection!;
+        var agendaSelection = filter.Selection! with { WithCancelledCourseDays = true };
         var site = await contexts.LoadSiteContext(agendaSelection.Selection, http);
         if (
             SelectionContexts.CheckNamedItemsExist(agendaSelection.Selection, site, ProblemForUnknownCentreOrPlace) is

@@ -119,9 +119,13 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     [Id(13)]
     public int? MaxDays { get; init; }
 
-    /// <summary>True to add the coming days that courses have cancelled or drop-ins have left, for lists by day.</summary>
+    /// <summary>True to add the coming days that courses have cancelled, for lists by day.</summary>
     [Id(14)]
     public bool WithCancelledCourseDays { get; init; }
+
+    /// <summary>With <see cref="WithCancelledCourseDays"/>: true to add the days that drop-ins have left.</summary>
+    [Id(21)]
+    public bool WithVacatedDays { get; init; }
 
     /// <summary>
     /// With <see cref="IsFirstOfEach"/>: true to follow a cancelled first date with the next one that takes place.

@@ -234,7 +234,7 @@ internal sealed class SelectedAgenda(
         where activity.View.History is not null
         from occurrence in ActivityOccurrences
             .DroppedDays(activity, now)
-            .Concat(MovedDropIns.VacatedDays(activity, now))
+            .Concat(selection.WithVacatedDays ? MovedDropIns.VacatedDays(activity, now) : [])
         where occurrence.Day >= selection.From && occurrence.Day <= selection.Until
         where occurrence.Ends > now && IsOccurrenceSelected(occurrence) && !ListsOfferingDate(activity, occurrence.Day)
         select occurrence;

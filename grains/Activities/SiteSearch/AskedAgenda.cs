@@ -23,6 +23,7 @@ internal sealed class AskedAgenda(AgendaSources sources, ParsedQuestion question
             Selection = new Selection { From = start, Place = question.Place?.Sought.Name },
             IsFromNow = true,
             WithCancelledCourseDays = true,
+            WithVacatedDays = true,
         };
         var occurrences = new SelectedAgenda(sources, selection, now).UpcomingPage(after: null, Array.MaxLength).Items;
         var nearestFirst = occurrences.OrderBy(it => it.Distance ?? int.MaxValue);

@@ -125,7 +125,7 @@ internal sealed class StagedDay(RunningGateway gateway, SetClock clock, string c
         await Staff.Follow(link);
     }
 
-    /// <summary>What the public agenda says of an item on a day. A day that has left a course counts as cancelled.</summary>
+    /// <summary>What the public agenda says of an item on a day. A day that is not listed counts as cancelled.</summary>
     public async Task<string> StateOf(string id, int daysLater = 0, string? owner = null)
     {
         var states = await StatesOf(id, daysLater, owner);

@@ -111,6 +111,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             Centres = query.Centre is { } centre ? [centre] : [],
             Place = nearby?.Name,
             WithCancelledCourseDays = query is { Network: null, Member: null },
+            WithVacatedDays = true,
         };
         if (query is not { Network: null, Member: null })
         {

@@ -140,6 +140,7 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
             LaterActivities = ActivitiesShown,
             WithAnyTime = true,
             WithCancelledCourseDays = true,
+            WithVacatedDays = true,
         };
         var soon = grains.AgendaQueries.ListOccurrences(week, null, MaxDates, cancellation);
         var inHouse = grains.AgendaQueries.ListAtVenue(id, week.From, week.Until, cancellation);

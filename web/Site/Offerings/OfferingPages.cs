@@ -105,6 +105,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             IsFromNow = from == at.Today,
             WithAnyTime = query.After is null,
             WithCancelledCourseDays = true,
+            WithVacatedDays = true,
         };
         var agenda = await grains.AgendaQueries.ListOccurrences(selection, query.After, PageSize, cancellation);
         var isAnythingOn =

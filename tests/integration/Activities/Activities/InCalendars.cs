@@ -92,7 +92,7 @@ public class InCalendars(RunningGateway gateway)
             Assert.Single(ParseEntries(Encoding.UTF8.GetString(lastWeek.Body))).DayAndStatus
         );
         var agenda = await gateway.Public.Get($"/v1/agenda?centre={owner}&from={dates[0]}&to={dates[3]}");
-        Assert.Equal(3, agenda.Items.Count());
+        Assert.Equal(3, agenda.Items.Count(it => !it.GetProperty("state").ValueEquals("cancelled")));
     }
 
     [Fact]

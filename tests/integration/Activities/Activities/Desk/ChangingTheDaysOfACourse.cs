@@ -227,6 +227,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
         var agenda = await gateway.Public.Get($"/v1/agenda?centre={_centre}&from=2099-01-01&to=2099-12-01");
         var days =
             from day in agenda.IsStatus(200).Items
+            where !day.GetProperty("state").ValueEquals("cancelled")
             let starts = Oslo.ToLocalTime(day.GetProperty("starts").GetDateTimeOffset())
             select $"{starts:d.M H}-{Oslo.ToLocalTime(day.GetProperty("ends").GetDateTimeOffset()).Hour}";
         return string.Join(", ", days);

@@ -389,13 +389,14 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Theory, InlineData(0, 7), InlineData(-7, 0)]
-    public async Task the_sites_lists_show_a_cancelled_evening_as_cancelled(int firstDay, int lastDay)
+    public async Task the_agenda_and_the_sites_lists_show_a_cancelled_evening_as_cancelled(int firstDay, int lastDay)
     {
-        await _day.AddActivity("Kurs", 18, [firstDay, lastDay]);
+        var course = await _day.AddActivity("Kurs", 18, [firstDay, lastDay]);
         await _day.FollowFromFirstPage("Avlys i dag");
 
         await Staff.Press("Avlys");
 
+        Assert.Equal(["cancelled"], await _day.StatesOf(course));
         foreach (var path in new[] { "/sentre/", "/tilbud?senter=", "/aktiviteter?senter=" })
         {
             using var visitor = await gateway.Visit($"{path}{_day.Centre}");
