@@ -67,10 +67,17 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
         return reading.Presence switch
         {
             LinkPresence.Present => await FollowPresent(reading, item),
-            LinkPresence.Private => await FollowPrivate(reading, item),
+            LinkPresence.PartlyPrivate when IsRepublished(link, item) => await Follow(
+                reading.WithoutPrivateSeries(contents)
+            ),
+            LinkPresence.Private or LinkPresence.PartlyPrivate => await FollowPrivate(reading, item),
             _ => await FollowAbsent(reading, item),
         };
     }
+
+    /// <summary>True if staff have published an offering that its calendar had hidden.</summary>
+    private static bool IsRepublished(CalendarLink link, ProgrammeItem item) =>
+        link.IsPrivate && item.Offering is { State: OfferingState.Published };
 
     /// <summary>A past activity changes no more, but it returns if its entry is public again.</summary>
     private async Task<CalendarLink> FollowPast(LinkReading reading)
@@ -115,7 +122,8 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
     }
 
     /// <summary>
-    /// Takes the item off the site. If people expect it, or it was held, it is only hidden until staff end it.
+    /// Takes the item off the site. If people expect it, if it was held, or if a part of its series is still public, it
+    /// is only hidden until staff end it.
     /// </summary>
     private async Task<FollowedLink> FollowPrivate(LinkReading reading, ProgrammeItem item)
     {
@@ -132,9 +140,9 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
             var isHidden = await sender.SetPrivate(link, isPrivate: true);
             reading = reading with { Link = link with { IsPrivate = isHidden, IsKept = false } };
         }
-        else if (item.Offering is { State: OfferingState.Published })
+        else if (IsRepublished(link, item))
         {
-            // Staff have published it again, so its dates with seats return too.
+            // Its dates with seats return too.
             await sender.SetPrivate(link, isPrivate: false);
         }
 
@@ -144,7 +152,7 @@ internal sealed class CalendarFollower(CalendarSender sender, CalendarContents c
     private async Task<bool> MayWithdraw(LinkReading reading)
     {
         var link = reading.Link;
-        if (link.IsOff || link.IsPrivate)
+        if (link.IsOff || link.IsPrivate || reading.Presence == LinkPresence.PartlyPrivate)
         {
             return link.IsOff;
         }

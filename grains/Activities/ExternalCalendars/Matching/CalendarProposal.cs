@@ -94,7 +94,7 @@ internal sealed record CalendarProposal(
         {
             LinkPresence.Present => hasChanges ? CalendarRowKind.Changed : CalendarRowKind.Unchanged,
             LinkPresence.PartlyMissing => CalendarRowKind.Changed,
-            LinkPresence.Private => CalendarRowKind.Private,
+            LinkPresence.Private or LinkPresence.PartlyPrivate => CalendarRowKind.Private,
             LinkPresence.Unreadable => CalendarRowKind.Unreadable,
             _ => CalendarRowKind.Missing,
         };

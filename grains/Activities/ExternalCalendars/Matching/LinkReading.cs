@@ -17,6 +17,9 @@ internal enum LinkPresence
     Unreadable,
     Private,
 
+    /// <summary>A part of a split series is private. That part has no dates, so the item's may be among them.</summary>
+    PartlyPrivate,
+
     /// <summary>The activity lies in the past.</summary>
     Over,
 }
@@ -141,6 +144,13 @@ internal sealed record LinkReading(
         return this with { Link = Link with { Keys = Link.Keys.RemoveRange(over) } };
     }
 
+    /// <summary>The link of an offering that follows only its series that are not private.</summary>
+    public CalendarLink WithoutPrivateSeries(CalendarContents contents) =>
+        Link with
+        {
+            Keys = Link.Keys.RemoveAll(it => contents.Find(it) is { Kind: EntryKind.Private }),
+        };
+
     /// <summary>Takes in the item's state. A text that the item has already needs no answer.</summary>
     public LinkReading Observing(ProgrammeItem item) =>
         this with
@@ -192,6 +202,7 @@ internal sealed record LinkReading(
         return this switch
         {
             _ when isPrivate || (Date?.IsPrivate ?? isDatePrivate) => LinkPresence.Private,
+            _ when !isWhole && found.Exists(it => it.Kind == EntryKind.Private) => LinkPresence.PartlyPrivate,
             _ when Link.IsOver(Today) => LinkPresence.Over,
             _ when isWhole => LinkPresence.Present,
             _ when found.Exists(it => it.Kind == EntryKind.Unreadable) => LinkPresence.Unreadable,

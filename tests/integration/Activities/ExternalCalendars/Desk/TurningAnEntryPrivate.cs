@@ -15,6 +15,9 @@ public sealed class TurningAnEntryPrivate(RunningGateway gateway) : IAsyncLifeti
 
     private CalendarEventLines Series => Single.Weekly(until: _desk.Monday.AddDays(7));
 
+    private CalendarEventLines LaterPart =>
+        new CalendarEventLines("group_R2", Title, _desk.Monday.AddDays(15), 14).Weekly();
+
     public async Task InitializeAsync() => _desk = await CalendarAtDesk.Open(gateway);
 
     public async Task DisposeAsync() => await _desk.DisposeAsync();
@@ -98,6 +101,33 @@ public sealed class TurningAnEntryPrivate(RunningGateway gateway) : IAsyncLifeti
         await _desk.Change(Single);
 
         Assert.Empty(await _desk.ReadAgenda());
+    }
+
+    [Fact]
+    public async Task a_split_series_is_hidden_while_one_part_is_private()
+    {
+        await _desk.FollowAll(Series, LaterPart);
+        var before = await _desk.ReadAgenda();
+
+        await _desk.Change(Series, LaterPart.With("CLASS:PRIVATE"));
+
+        await AssertIsInNoPublicList();
+        await _desk.Change(Series, LaterPart);
+        Assert.Equal(before, await _desk.ReadAgenda());
+    }
+
+    [Fact]
+    public async Task a_split_series_that_staff_publish_again_follows_only_its_public_part()
+    {
+        await _desk.FollowAll(Series, LaterPart);
+        var offering = await _desk.FindItem(Title);
+        await _desk.Change(Series, LaterPart.With("CLASS:PRIVATE"));
+
+        await gateway.Operator.Post($"/v1/offerings/{offering}/publish", null, IfMatch.Any).IsStatus(200);
+        await _desk.Review();
+
+        var held = (await _desk.ReadAgenda()).Where(it => it.EndsWith(" on", StringComparison.Ordinal));
+        Assert.Equal([$"{Title} 0 11 on", $"{Title} 7 11 on"], held);
     }
 
     /// <summary>Returns the id of the activity that has the seat.</summary>
