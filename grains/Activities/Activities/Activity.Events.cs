@@ -37,12 +37,7 @@ internal sealed partial record Activity
                     TimesUnlisted =
                         IsAnnounced && IsListed && changed.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
                     IsPrivate = changed.Facts.IsUnlisted && (IsPrivate || changed.TurnsPrivate),
-                    CourseHistory = Schedule.CourseHistoryAfterChange(
-                        changed.Facts.Times,
-                        changed.Facts.Programme,
-                        Format,
-                        changed.At
-                    ),
+                    CourseHistory = ErasablePlaces.CourseHistoryAfter(this, changed),
                 }
             ).MarkAnnouncedIfEligible(changed.At),
             OrganisersInvited invited => this with

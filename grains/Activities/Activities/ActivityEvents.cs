@@ -86,6 +86,10 @@ internal sealed record ActivityChanged(ActivityFacts Facts, SeatRules Rules, Dat
     /// <summary>True if it becomes unlisted because its calendar entry has turned private.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool TurnsPrivate { get; init; }
+
+    /// <summary>True if its offering now withholds the address, which held days must not give away.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HidesHeldPlaces { get; init; }
 }
 
 internal sealed record OrganisersInvited(ImmutableArray<OrganisationId> Centres) : ActivityEvent;

@@ -26,8 +26,8 @@ internal static class ExternalProgrammeApiRules
             | You delete it, and send it later. | It returns with its address, counts and participants. | `changed` |
             | You send `adopt` with the id of an existing item. | That item gets your id, unless it has one, and all values that you send. A draft waits for staff to publish it. | `changed` or `unchanged` |
 
-            `waiting` names the changes that cannot be applied, such as a new time for an activity, an evening or a
-            date that staff have cancelled. Your next `PUT` tries them again.
+            `waiting` names the changes that cannot be applied, such as a new time for an activity or a date that
+            staff have cancelled, or other sessions for such an evening. Your next `PUT` tries them again.
             """
         );
 

@@ -1,3 +1,5 @@
+using NetworkBackend.Agendas;
+
 namespace NetworkBackend.Activities;
 
 /// <summary>
@@ -30,6 +32,20 @@ internal static class ErasablePlaces
     /// <summary>Events of earlier releases have no mark, but their places cannot be erased.</summary>
     public static bool IsMove(Activity before, ActivityChanged edit) =>
         edit.HasOtherPlace ?? edit.Facts.Profile.Place != before.Facts!.Profile.Place;
+
+    /// <summary>A hidden place is "elsewhere", because no location would mean the owner's house.</summary>
+    public static CourseHistory? CourseHistoryAfter(Activity before, ActivityChanged edit)
+    {
+        var facts = edit.Facts;
+        var history = before.Schedule.CourseHistoryAfterChange(facts.Times, facts.Programme, before.Format, edit.At);
+        if (history is null || !edit.HidesHeldPlaces)
+        {
+            return history;
+        }
+
+        var held = history.Held.Select(it => it with { Place = null, Location = Location.Elsewhere });
+        return history with { Held = [.. held] };
+    }
 
     /// <summary>The starts of a course's held days whose place goes with the earlier texts.</summary>
     public static ImmutableArray<DateTimeOffset> DaysAtEarlierPlaces(Activity activity)

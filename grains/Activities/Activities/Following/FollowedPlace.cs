@@ -6,26 +6,37 @@ namespace NetworkBackend.Activities;
 /// <summary>Where an activity is after its offering has moved. Pure.</summary>
 internal sealed record FollowedPlace(string? Line, Location? Location, ActivityFormat Format)
 {
+    /// <summary>True if the line no longer says where in the town the group meets.</summary>
+    public bool IsWithheld { get; init; }
+
     /// <summary>Null if the offering has not moved, or if staff have given the activity a place of its own.</summary>
-    public static FollowedPlace? Of(PlacedActivity activity, WatchedChange change)
+    public static FollowedPlace? Of(Activity activity, VenueLookup venues, WatchedChange change)
     {
         if (change is not { Before.Place: { } before, After.Place: { } after, NewPlace: { } place } || before == after)
         {
             return null;
         }
 
+        var placed = activity.ToPlacedActivity(venues);
+
         // A centre that moves takes its activities along, and their participants are notified of that.
-        var staysInHouse = IsInHouseOf(activity, after) && before.Venue == after.Venue && place.Address is not null;
-        if (staysInHouse || !WasAt(activity, before, change.Centre))
+        var staysInHouse = IsInHouseOf(placed, after) && before.Venue == after.Venue && place.Address is not null;
+        if (staysInHouse || !WasAt(placed, before, change.Centre))
         {
             return null;
         }
 
-        // Everybody reads a listed activity, so it must not show where a group for members meets.
-        var isWithheld = change.After.IsForMembers && !activity.View.IsUnlisted;
-        var shown = isWithheld ? place with { Venue = null, Address = null } : place;
-        var keptLocation = before.Address == after.Address ? activity.View.Profile.Location : null;
-        return new(shown.ToActivityLine(), place.Location ?? keptLocation, FormatAt(place, activity.View.Format));
+        // Everybody reads a listed activity, so it must not show where a group for members meets. A private one is
+        // listed again with its calendar entry.
+        var staysUnlisted = activity.Facts!.IsUnlisted && !activity.IsPrivate;
+        var shown = change.After.IsForMembers && !staysUnlisted ? place with { Venue = null, Address = null } : place;
+        var keepsAddress = before.Address == after.Address;
+        var location = place.Location ?? (keepsAddress ? activity.Facts.Profile.Location : null);
+        var hasNoStreet = shown is { Town: not null, Address: null } && location?.Centre is null;
+        return new(shown.ToActivityLine(), location, FormatAt(place, activity.Format))
+        {
+            IsWithheld = hasNoStreet && (shown.Venue is null || !keepsAddress),
+        };
     }
 
     private static bool WasAt(PlacedActivity activity, WatchedPlace place, OrganisationId offeringOwner)

@@ -86,12 +86,19 @@ internal sealed class OfferingFollower(
         var isToCome =
             activity.HaltState == ActivityHaltState.Postponed
             || activity.Schedule.MeetingDays.Any(it => it.Starts > now);
-        if (!isToCome || FollowedPlace.Of(activity.ToPlacedActivity(Venues), change) is not { } place)
+        if (!isToCome || FollowedPlace.Of(activity, Venues, change) is not { } place)
         {
             return [];
         }
 
-        ImmutableArray<ActivityEvent> moves = [.. activity.MoveTo(place.Location, place.Line, now)];
+        ImmutableArray<ActivityEvent> moves =
+        [
+            .. from move in activity.MoveTo(place.Location, place.Line, now)
+            select move with
+            {
+                HidesHeldPlaces = place.IsWithheld,
+            },
+        ];
         if (place.Format == activity.Format)
         {
             return moves;
@@ -131,14 +138,14 @@ internal sealed class OfferingFollower(
         );
     }
 
-    /// <summary>What staff have cancelled themselves stays cancelled.</summary>
+    /// <summary>What staff have cancelled themselves, or a sender has removed, stays cancelled.</summary>
     private ImmutableArray<ActivityEvent> RestoreReturnedDays(
         Activity activity,
         Dictionary<DateOnly, ActivityDay> lostEarlier
     )
     {
         var returned = lostEarlier
-            .Values.Where(it => _dates.FindReturned(it) is not null)
+            .Values.Where(it => _dates.FindReturned(it) is not null && !activity.IsWithdrawnBySender(it.Day))
             .Select(it => it.Day)
             .ToHashSet();
         var isHalted = activity.HaltState != ActivityHaltState.None;
@@ -156,10 +163,12 @@ internal sealed class OfferingFollower(
         return events.AddRange(RestoreDays(activity.With(events), droppedDates, dropped));
     }
 
-    /// <summary>The days that began while it was cancelled were never held.</summary>
+    /// <summary>The days that began while it was cancelled were never held. Removed days stay away too.</summary>
     private ImmutableArray<ActivityEvent> ResumeWithoutMissedDays(Activity activity)
     {
-        var missed = activity.Schedule.MeetingDays.Where(it => it.Starts <= now);
+        var missed = activity.Schedule.MeetingDays.Where(it =>
+            it.Starts <= now || activity.IsWithdrawnBySender(it.Day)
+        );
         var shape = ChangeWithReason(activity.UnansweredChoiceRule) with
         {
             To = Enum.Parse<ActivityShape>(activity.Format.ToString()),

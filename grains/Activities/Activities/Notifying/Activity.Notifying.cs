@@ -275,7 +275,7 @@ internal sealed partial record Activity
         return new(confirmed, venues.FindCentre, offering is null ? null : offering with { IsUnconfirmed = false });
     }
 
-    public ActivityEvent[] MoveTo(Location? location, string? place, DateTimeOffset now)
+    public ActivityChanged[] MoveTo(Location? location, string? place, DateTimeOffset now)
     {
         var profile = Facts!.Profile with { Location = location, Place = place };
         return profile == Facts.Profile ? [] : [new ActivityChanged(Facts with { Profile = profile }, SeatRules, now)];

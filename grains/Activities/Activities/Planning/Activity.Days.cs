@@ -77,8 +77,6 @@ internal sealed partial record Activity
 
         var meetings = MeetingDaysOrPeriod();
         var missingDays = days.Except(meetings.Select(it => it.Day)).Count();
-        var withdrawn = meetings.Select(it => it.Day).Where(IsWithdrawnBySender).ToArray();
-        var namesAllDays = meetings.All(it => days.Contains(it.Day) || withdrawn.Contains(it.Day));
         var change = ShapeChangeTo(Enum.Parse<ActivityShape>(Format.ToString()), reason.Body);
         return HaltState switch
         {
@@ -93,12 +91,7 @@ internal sealed partial record Activity
                 now
             ),
             ActivityHaltState.None => ActivityRefusals.WrongDays,
-
-            // One day must not bring back a whole course.
-            ActivityHaltState.Cancelled when namesAllDays && withdrawn.Length < meetings.Length => meetings[0].Starts
-            > now
-                ? DecideScheduleChange(by, basedOn: null, WithoutDays(change, withdrawn), reason.Hash, now)
-                : ActivityRefusals.DateToCome,
+            ActivityHaltState.Cancelled => ResumeWithDays(by, days, change, reason.Hash, now),
             _ => ActivityRefusals.IsHalted,
         };
     }
@@ -193,11 +186,28 @@ internal sealed partial record Activity
     private ScheduleChange ShapeChangeTo(ActivityShape shape, string reason) =>
         new(shape, Physical: null, Digital: null, Starts: null, Ends: null, UnansweredChoiceRule, reason);
 
-    private static ScheduleChange WithoutDays(ScheduleChange change, DateOnly[] days) =>
-        change with
+    /// <summary>One day must not bring back a whole course. Days that a sender has removed stay away.</summary>
+    private Decision<ActivityEvent> ResumeWithDays(
+        Caller by,
+        ImmutableArray<DateOnly> days,
+        ScheduleChange change,
+        string reasonHash,
+        DateTimeOffset now
+    )
+    {
+        var meetings = MeetingDaysOrPeriod();
+        var withdrawn = meetings.Select(it => it.Day).Where(IsWithdrawnBySender).ToArray();
+        var returning = meetings.Select(it => it.Day).Except(withdrawn).ToArray();
+        if (returning.Length == 0 || returning.Except(days).Any())
         {
-            Days = [.. days.Select(day => new DayMove(day, Starts: null))],
-        };
+            return ActivityRefusals.IsHalted;
+        }
+
+        var withoutWithdrawn = change with { Days = [.. withdrawn.Select(day => new DayMove(day, Starts: null))] };
+        return meetings[0].Starts > now
+            ? DecideScheduleChange(by, basedOn: null, withoutWithdrawn, reasonHash, now)
+            : ActivityRefusals.DateToCome;
+    }
 
     /// <summary>A course has one head count, which stands for each day on which somebody counted.</summary>
     private int? AttendanceOn(DateOnly day, DateTimeOffset now)

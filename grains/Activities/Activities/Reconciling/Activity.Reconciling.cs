@@ -14,9 +14,15 @@ internal sealed partial record Activity
     /// <summary>True while it is unlisted only because its calendar entry has turned private.</summary>
     public bool IsPrivate { get; init; }
 
-    /// <summary>True if a sender has removed the activity or this day, also while staff had it cancelled.</summary>
-    public bool IsWithdrawnBySender(DateOnly day) =>
-        Sent.Any(it => it.State == WantedState.Ended || it.WithdrawnDays?.Contains(day) == true);
+    /// <summary>
+    /// True if a sender has removed the activity or this day, also while staff had it cancelled. An activity that staff
+    /// have resumed since is no longer removed.
+    /// </summary>
+    public bool IsWithdrawnBySender(DateOnly day)
+    {
+        var isRemoved = HaltState == ActivityHaltState.Cancelled && Sent.Any(it => it.State == WantedState.Ended);
+        return isRemoved || Sent.Any(it => it.WithdrawnDays?.Contains(day) == true);
+    }
 
     /// <summary>A calendar lists again only what it has unlisted itself.</summary>
     public Decision<ActivityEvent> SetPrivate(Caller by, bool isPrivate, DateTimeOffset now)

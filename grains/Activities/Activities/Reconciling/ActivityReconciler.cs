@@ -19,12 +19,17 @@ internal sealed class ActivityReconciler(
         .. TimeDigestsOf(wanted),
     ];
 
-    /// <summary>The fields that the sender has changed since last time.</summary>
+    /// <summary>The fields that the sender has changed since last time, or whose change has waited for a day.</summary>
     public ImmutableArray<ProgrammeField> ChangedBySender
     {
         get
         {
             ImmutableArray<ProgrammeField> changed = [.. _sent.FindChanged(_digests)];
+            if (!changed.Contains(ProgrammeField.Times) && Days.ChangesPlannedDay)
+            {
+                changed = changed.Add(ProgrammeField.Times);
+            }
+
             return wanted.State is { } state && state != _sent.State ? changed.Add(ProgrammeField.State) : changed;
         }
     }
@@ -107,14 +112,12 @@ internal sealed class ActivityReconciler(
     public ReconciliationPlan Plan()
     {
         var changed = ChangedBySender;
-        if (changed.IsEmpty && reconciliation.Ticked is null or [])
-        {
-            return ReconciliationPlan.Nothing;
-        }
-
-        var plan = ReconciliationPlan.Of(reconciliation, Compare(), changed);
-        var hasNewTimes = reconciliation.Sender == ProgrammeSender.Program && changed.Contains(ProgrammeField.Times);
-        return hasNewTimes && Days.MovesCancelledDay ? plan.WithWaiting(ProgrammeField.Times) : plan;
+        var isRepetition = changed.IsEmpty && reconciliation.Ticked is null or [];
+        var plan = isRepetition
+            ? ReconciliationPlan.Nothing
+            : ReconciliationPlan.Of(reconciliation, Compare(), changed);
+        var waitsForDay = reconciliation.Sender == ProgrammeSender.Program && Days.ChangesCancelledDay;
+        return waitsForDay ? plan.WithWaiting(ProgrammeField.Times) : plan;
     }
 
     /// <summary>The answer to a sender that has nothing new to record; otherwise null.</summary>
@@ -194,17 +197,11 @@ internal sealed class ActivityReconciler(
     {
         var wasUnconfirmed = activity.ScheduleDoubts.IsUnconfirmed;
         var isUnconfirmed = plan.LeavesUnconfirmed(reconciliation, wasUnconfirmed);
-        var sent = Remember(plan.Settled);
-        var hasTimesInPart = plan.Applied.Intersect(plan.Waiting).Contains(ProgrammeField.Times);
-        if (hasTimesInPart)
-        {
-            sent = sent with { Days = WantedDays.DaysOf(wanted) };
-        }
 
         // A withdrawn day must not return with a cancelled course, although the sender's times wait.
         var withdrawsOtherDays = !Days.Withdrawn.SequenceEqual(_sent.WithdrawnDays ?? []);
-        var hasNews = !plan.Settled.IsEmpty || hasTimesInPart || withdrawsOtherDays;
-        ImmutableArray<ActivityEvent> events = hasNews ? [new ActivitySent(sent)] : [];
+        var hasNews = !plan.Settled.IsEmpty || withdrawsOtherDays;
+        ImmutableArray<ActivityEvent> events = hasNews ? [new ActivitySent(Remember(plan.Settled))] : [];
         return isUnconfirmed == wasUnconfirmed ? events : events.Add(new ActivityDoubted(isUnconfirmed, now));
     }
 
@@ -255,11 +252,15 @@ internal sealed class ActivityReconciler(
             new(ProgrammeField.State, isNew, canChange && !IsHeld);
     }
 
-    private SentProgramme Remember(ImmutableArray<ProgrammeField> fields) =>
-        _sent.WithDigests(_digests, fields) with
+    private SentProgramme Remember(ImmutableArray<ProgrammeField> fields)
+    {
+        var hasTimes = fields.Contains(ProgrammeField.Times);
+        return _sent.WithDigests(_digests, fields) with
         {
             State = fields.Contains(ProgrammeField.State) ? wanted.State : _sent.State,
-            Days = fields.Contains(ProgrammeField.Times) ? WantedDays.DaysOf(wanted) : _sent.Days,
+            Days = hasTimes ? WantedDays.DaysOf(wanted) : _sent.Days,
             WithdrawnDays = WantedFields.NullIfEmpty(Days.Withdrawn),
+            Sessions = hasTimes ? WantedFields.NullIfEmpty(Days.SettledSessions) : _sent.Sessions,
         };
+    }
 }

@@ -41,21 +41,21 @@ internal sealed class WantedDays(Schedule schedule, WantedActivity wanted, SentP
         }
     }
 
-    /// <summary>True if the sender has other hours for a coming day that staff have cancelled.</summary>
-    public bool MovesCancelledDay
+    /// <summary>True if the sender has changed the sessions of a coming day that staff have cancelled.</summary>
+    public bool ChangesCancelledDay => CancelledByStaff.Any(it => it.Ends > now && ChangedDays.Contains(it.Day));
+
+    /// <summary>True if a coming day takes place, and the sender's change of its sessions is not settled.</summary>
+    public bool ChangesPlannedDay =>
+        ChangedDays.Any(day => schedule.MeetingDays.Any(it => it.Day == day && it.Starts > now));
+
+    /// <summary>The digests to remember. A cancelled day keeps its earlier one, so that its change waits.</summary>
+    public ImmutableArray<DayDigest> SettledSessions
     {
         get
         {
-            var cancelled = CancelledByStaff.Where(it => it.Ends > now).ToArray();
-            if (cancelled.Length == 0 || wanted.Time is null || wanted.Sessions is null)
-            {
-                return false;
-            }
-
-            var whole = ActivityChange.None with { Time = wanted.Time, Programme = wanted.Sessions };
-            var facts = ScheduleEdits.Apply(schedule, ScheduleEdits.FillOmitted(schedule, whole, now), now).Value;
-            var days = facts is null ? [] : PlannedDays.MeetingDays(facts.Times, facts.Programme);
-            return days.Any(day => cancelled.Any(it => it.Day == day.Day && it != day));
+            var cancelled = CancelledByStaff.Select(it => it.Day).ToHashSet();
+            var kept = (sent.Sessions ?? []).Where(it => cancelled.Contains(it.Day));
+            return [.. SessionDigests.Where(it => !cancelled.Contains(it.Day)).Concat(kept)];
         }
     }
 
@@ -94,10 +94,19 @@ internal sealed class WantedDays(Schedule schedule, WantedActivity wanted, SentP
         }
     }
 
-    private IEnumerable<ActivityDay> CancelledByStaff =>
+    private IEnumerable<DayDigest> SessionDigests =>
+        from session in wanted.Time is null ? [] : wanted.Sessions ?? []
+        group session by DayOf(session) into sessions
+        where sessions.Key is not null
+        let digest = WantedFields.DigestOf(ProgrammeField.Times, sessions.ToArray())
+        select new DayDigest(sessions.Key!.Value, digest.Digest);
+
+    private IEnumerable<DateOnly> ChangedDays => SessionDigests.Except(sent.Sessions ?? []).Select(it => it.Day);
+
+    private IEnumerable<DroppedDate> CancelledByStaff =>
         from dropped in schedule.History?.Dropped ?? []
         where !schedule.MeetingDays.Any(it => it.Day == dropped.Day) && sent.Days?.Contains(dropped.Day) != false
-        select new ActivityDay(dropped.Day, dropped.Starts, dropped.Ends);
+        select dropped;
 
     public static ImmutableArray<DateOnly> DaysOf(WantedActivity wanted) =>
         [.. (wanted.Sessions ?? []).Select(DayOf).OfType<DateOnly>().Distinct()];

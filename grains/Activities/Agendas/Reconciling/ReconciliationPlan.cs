@@ -46,13 +46,8 @@ internal sealed record ReconciliationPlan(
             _ => false,
         };
 
-    /// <summary>A part of the field cannot be applied, so the sender's next request tries it again.</summary>
-    public ReconciliationPlan WithWaiting(ProgrammeField field) =>
-        this with
-        {
-            Waiting = [.. Waiting.Union([field])],
-            Settled = Settled.Remove(field),
-        };
+    /// <summary>A part of the field cannot be applied yet. The rest may be applied and settled.</summary>
+    public ReconciliationPlan WithWaiting(ProgrammeField field) => this with { Waiting = [.. Waiting.Union([field])] };
 
     /// <summary>Whether people are asked to ring first afterwards. Only a calendar says that.</summary>
     public bool LeavesUnconfirmed(Reconciliation reconciliation, bool wasUnconfirmed) =>

@@ -25,10 +25,13 @@ internal sealed record SentProgramme(ProgrammeSender Sender)
     public ImmutableArray<DateOnly>? Days { get; init; }
 
     /// <summary>Its lines about an offering's single dates.</summary>
-    public ImmutableArray<NoteDigest> Notes { get; init; } = [];
+    public ImmutableArray<DayDigest> Notes { get; init; } = [];
 
     /// <summary>The days on which it once sent a session, and no longer does; null for none.</summary>
     public ImmutableArray<DateOnly>? WithdrawnDays { get; init; }
+
+    /// <summary>Its sessions by day; null for none. A day that staff have cancelled keeps the earlier ones.</summary>
+    public ImmutableArray<DayDigest>? Sessions { get; init; }
 
     /// <summary>What a sender has said; nothing if it is not among them.</summary>
     public static SentProgramme Of(ProgrammeSender sender, ImmutableArray<SentProgramme> all) =>
@@ -60,5 +63,5 @@ internal sealed record SentProgramme(ProgrammeSender Sender)
 /// <summary>The digest of a value that a sender has given a field.</summary>
 internal sealed record FieldDigest(ProgrammeField Field, string Digest);
 
-/// <summary>The digest of a line that a sender has given a date.</summary>
-internal sealed record NoteDigest(DateOnly Day, string Digest);
+/// <summary>The digest of what a sender has said about one day.</summary>
+internal sealed record DayDigest(DateOnly Day, string Digest);

@@ -177,10 +177,7 @@ internal sealed class OfferingReconciler(
         var hasNewPlace = plan.Settled.Contains(ProgrammeField.Place);
         var isWithheld = hasNewPlace && WantedOfferingFields.WithholdsPartOfPlace(stored.Place, wanted);
         return isWithheld && reconciliation.Sender == ProgrammeSender.Program
-            ? plan with
-            {
-                Waiting = plan.Waiting.Add(ProgrammeField.Place),
-            }
+            ? plan.WithWaiting(ProgrammeField.Place)
             : plan;
     }
 
@@ -197,7 +194,7 @@ internal sealed class OfferingReconciler(
 
         var waiting = plan.WithWaiting(ProgrammeField.Dates) with { WaitingDates = blocked };
         var hasOtherChanges = Schedule.HasChangedDatesExcept(blocked) || Notes.HaveChanged;
-        return hasOtherChanges ? waiting with { Settled = plan.Settled } : waiting;
+        return hasOtherChanges ? waiting : waiting with { Settled = plan.Settled.Remove(ProgrammeField.Dates) };
     }
 
     /// <summary>The facts with the wanted values of some fields.</summary>

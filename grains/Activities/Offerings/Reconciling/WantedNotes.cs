@@ -10,7 +10,7 @@ internal sealed class WantedNotes(WantedOffering wanted, SentProgramme sent, Dat
     public bool HaveChanged =>
         wanted.Dates is not null && !Digests.ToHashSet().SetEquals(sent.Notes.Where(it => it.Day >= today));
 
-    public ImmutableArray<NoteDigest> Digests => [.. Coming.Select(DigestOf)];
+    public ImmutableArray<DayDigest> Digests => [.. Coming.Select(DigestOf)];
 
     private IEnumerable<DateNote> Coming => wanted.Notes.Where(it => it.Day >= today);
 
@@ -29,5 +29,5 @@ internal sealed class WantedNotes(WantedOffering wanted, SentProgramme sent, Dat
         return notes.SequenceEqual(facts.Notes) ? facts : facts with { Notes = notes };
     }
 
-    private static NoteDigest DigestOf(DateNote note) => new(note.Day, StoredTextFactory.Hash("", note.Text ?? ""));
+    private static DayDigest DigestOf(DateNote note) => new(note.Day, StoredTextFactory.Hash("", note.Text ?? ""));
 }

@@ -72,6 +72,32 @@ public class FollowingAnOffering
     }
 
     [Fact]
+    public void a_date_that_its_program_has_removed_meanwhile_does_not_return()
+    {
+        var cancelled = Follow(evening, tuesdays, Without(15));
+        var removed = cancelled with { Sent = [SentProgramme.AfterEnding(ProgrammeSender.Program, [])] };
+
+        Assert.Equal(Cancelled, Describe(Follow(removed, Without(15), tuesdays)));
+    }
+
+    [Fact]
+    public void a_session_that_its_program_has_removed_does_not_return_with_a_paused_course()
+    {
+        var paused = Follow(WithSeat("15 18-20", "22 18-20", "29 18-20"), tuesdays, WeeklyTimes.None);
+        var shortened = paused with { Sent = [new(ProgrammeSender.Program) { WithdrawnDays = [Day(22)] }] };
+
+        Assert.Equal("15 18-20, 29 18-20", Describe(Follow(shortened, WeeklyTimes.None, tuesdays)));
+    }
+
+    [Fact]
+    public void an_activity_that_staff_have_resumed_no_longer_counts_as_removed()
+    {
+        var resumed = evening with { Sent = [SentProgramme.AfterEnding(ProgrammeSender.Program, [])] };
+
+        Assert.False(resumed.IsWithdrawnBySender(Day(15)));
+    }
+
+    [Fact]
     public void a_lost_time_does_not_return_as_another_time_of_its_day()
     {
         var cancelled = Follow(evening, Week("Tue 10-12,Tue 18-20"), Week("Tue 10-12"));

@@ -1,5 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
+using NetworkBackend.Deadlines;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
@@ -121,6 +122,41 @@ public class FollowingThePlaceOfAnOffering
         var change = Move(library, park) with { After = Facts(park) with { IsForMembers = true } };
 
         Assert.Equal("Hamar", date.After(Decide(date, change)).Facts!.Profile.Place);
+    }
+
+    [Fact]
+    public void a_private_date_does_not_get_the_address_of_an_offering_for_members()
+    {
+        var hidden = date.After(it => it.SetPrivate(Editor(Sagatun), isPrivate: true, Noon));
+        var change = Move(library, park) with { After = Facts(park) with { IsForMembers = true } };
+
+        Assert.Equal("Hamar", hidden.After(Decide(hidden, change)).Facts!.Profile.Place);
+    }
+
+    [Theory, InlineData(null, null), InlineData("Parkgata 2", AtLibrary)]
+    public void a_held_day_keeps_its_place_unless_the_address_is_withheld(string? address, string? expected)
+    {
+        var course = CourseOfTwoWeeks();
+        var change = Move(library, park with { Address = address });
+
+        var followed = course.After(Decide(course, change, Starts.AddDays(1)));
+
+        Assert.Equal(expected, Assert.Single(followed.CourseHistory!.Held).Place);
+    }
+
+    private static Activity CourseOfTwoWeeks()
+    {
+        ImmutableArray<ProgrammeSession> sessions = [SessionAt(Starts), SessionAt(Starts.AddDays(7))];
+        var plan = Conference with
+        {
+            Profile = date.Facts!.Profile,
+            Time = new(sessions[0].Starts, sessions[^1].Ends, Period: null),
+            Programme = sessions,
+        };
+        return Propose(plan).After(it => it.ConfirmAndPublish(Editor(Sagatun), null, Noon));
+
+        static ProgrammeSession SessionAt(DateTimeOffset starts) =>
+            new(new Moment(starts, Local: null), new Moment(starts.AddHours(2), Local: null), "Kveld", null, null, []);
     }
 
     private static WatchedFacts Facts(OfferingPlace place) => new(Sagatun, tuesdays) { Place = place.ToWatchedPlace() };

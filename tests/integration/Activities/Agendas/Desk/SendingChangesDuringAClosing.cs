@@ -81,6 +81,36 @@ public sealed class SendingChangesDuringAClosing(FailingCommands gateway) : IAsy
         Assert.Equal(14, await ReadStartHour(ClosedDay));
     }
 
+    [Theory, InlineData("Avslutning", null), InlineData("Kveld", "Storsalen")]
+    public async Task a_new_title_or_room_of_a_cancelled_session_waits_until_it_is_back(string title, string? room)
+    {
+        (int, int)[] days = [(1, 10), (ClosedDay, 10), (14, 10)];
+        var id = await CloseAndCancel(SendCourse(days));
+
+        await SendCourse(days, title, room).IsStatus(200);
+        var repeated = await SendCourse(days, title, room).IsStatus(200);
+
+        Assert.Equal("""["times"]""", repeated.Json.GetProperty("waiting").GetRawText());
+        await Reopen(id).IsStatus(200);
+        var after = await SendCourse(days, title, room).IsStatus(200);
+        Assert.Empty(after.Json.GetProperty("waiting").EnumerateArray());
+        var course = await gateway.Operator.Get($"/v1/activities/{id}").IsStatus(200);
+        Assert.Contains(room ?? title, course.Json.GetProperty("programme")[1].GetRawText());
+    }
+
+    [Fact]
+    public async Task a_change_that_waits_in_part_can_be_taken_back()
+    {
+        (int, int)[] days = [(1, 10), (ClosedDay, 10), (14, 10)];
+        await CloseAndCancel(SendCourse(days));
+        await SendCourse((1, 10), (ClosedDay, 14), (14, 12)).IsStatus(200);
+
+        var reverted = await SendCourse(days).IsStatus(200);
+
+        Assert.Empty(reverted.Json.GetProperty("waiting").EnumerateArray());
+        Assert.Equal(10, await ReadStartHour(14));
+    }
+
     [Fact]
     public async Task a_date_that_the_program_has_cancelled_cannot_return()
     {
@@ -107,11 +137,15 @@ public sealed class SendingChangesDuringAClosing(FailingCommands gateway) : IAsy
         Assert.Equal(14, await ReadStartHour(ClosedDay));
     }
 
-    private Task<Reply> SendCourse(params (int Day, int Hour)[] days)
+    private Task<Reply> SendCourse(params (int Day, int Hour)[] days) => SendCourse(days, "Kveld", room: null);
+
+    /// <summary>The title and the room are those of the closed day's session.</summary>
+    private Task<Reply> SendCourse((int Day, int Hour)[] days, string title, string? room)
     {
         var sessions = days.Select(it => new
             {
-                title = "Kveld",
+                title = it.Day == ClosedDay ? title : "Kveld",
+                room = it.Day == ClosedDay ? room : null,
                 starts = _day.TimeOn(it.Day, it.Hour),
                 ends = _day.TimeOn(it.Day, it.Hour + 1),
             })
