@@ -3,11 +3,39 @@ namespace NetworkBackend.Pictures;
 /// <summary>The rules for the logos of centres, members and networks.</summary>
 internal static class Logos
 {
+    private static readonly PictureId removal = new("");
+
     /// <summary>The logo to store: null keeps the stored one, and an empty id removes it.</summary>
     public static PictureId? ResolveLogo(PictureId? sentPicture, PictureId? storedPicture)
     {
         var chosenPicture = sentPicture ?? storedPicture;
         return chosenPicture is { Value.Length: > 0 } logo ? logo : null;
+    }
+
+    /// <summary>
+    /// What a profile's logo or picture is saved as. An erased photo counts as omitted, so the one that took its place
+    /// stays. If the profile still names the erased one, the result is the empty id that removes it.
+    /// </summary>
+    public static async Task<PictureId?> LeaveOutIfErased(
+        this IGrainFactory grains,
+        Caller by,
+        PictureId? sentPicture,
+        PictureId? storedPicture,
+        CancellationToken cancellation
+    )
+    {
+        if (sentPicture is not { Value.Length: > 0 } id || (await grains.Picture(id).Get(cancellation)).Succeeded)
+        {
+            return sentPicture;
+        }
+
+        var owner = await grains.Picture(id).GetOwner(cancellation);
+        if (owner is null || !by.MayEditFor(owner.Value))
+        {
+            return sentPicture;
+        }
+
+        return id == storedPicture ? removal : null;
     }
 
     /// <summary>

@@ -111,6 +111,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
         CancellationToken cancellation
     )
     {
+        sentProfile = await LeaveOutErasedPictures(command.By, sentProfile, cancellation);
         var context = await LoadContext(command.By, sentProfile, cancellation) with { ErasesEarlier = erasesEarlier };
         if (Centre.CheckPictureIsOwn(context.IsPictureUnknownOrNotOwned) is { } refusal)
         {
@@ -131,6 +132,17 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
         await alt.InvalidateCachesIfSaved(outcome.Succeeded);
         return outcome;
     }
+
+    private async Task<CentreProfile> LeaveOutErasedPictures(
+        Caller by,
+        CentreProfile sent,
+        CancellationToken cancellation
+    ) =>
+        sent with
+        {
+            Picture = await GrainFactory.LeaveOutIfErased(by, sent.Picture, Committed.Profile?.Picture, cancellation),
+            Logo = await GrainFactory.LeaveOutIfErased(by, sent.Logo, Committed.Profile?.Logo, cancellation),
+        };
 
     private async Task<CentreContext> LoadContext(Caller by, CentreProfile profile, CancellationToken cancellation) =>
         new(

@@ -18,6 +18,8 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
         CancellationToken cancellation
     )
     {
+        var logo = await GrainFactory.LeaveOutIfErased(command.By, profile.Logo, Committed.Profile?.Logo, cancellation);
+        profile = profile with { Logo = logo };
         var context = await LoadContext(command.By, profile, cancellation);
         return await Execute(command, it => it.Put(command.By, Id, profile, context), ToView, cancellation);
     }

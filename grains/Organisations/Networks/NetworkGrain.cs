@@ -20,6 +20,8 @@ internal sealed class NetworkGrain(IJournal<Network, NetworkEvent> journal, Netw
         CancellationToken cancellation
     )
     {
+        var logo = await GrainFactory.LeaveOutIfErased(command.By, profile.Logo, Committed.Profile?.Logo, cancellation);
+        profile = profile with { Logo = logo };
         var context = await LoadContext(command.By, profile, cancellation);
         var outcome = await Execute(command, it => it.Put(command.By, Id, profile, context), ToView, cancellation);
 

@@ -136,14 +136,7 @@ public class ShowingAGallery(RunningGateway gateway)
     [Theory, InlineData("centres"), InlineData("members"), InlineData("networks")]
     public async Task a_logo_is_public_only_while_a_profile_uses_it(string kind)
     {
-        var id = await (
-            kind switch
-            {
-                "centres" => gateway.CreateCentre(),
-                "members" => gateway.CreateMember(),
-                _ => gateway.CreateNetwork(),
-            }
-        );
+        var id = await CreateOrganisation(kind);
         var path = $"/v1/{kind}/{id}";
         var logo = await Upload(gateway, await gateway.CreateCentre());
         if (kind != "networks")
@@ -161,6 +154,30 @@ public class ShowingAGallery(RunningGateway gateway)
         await gateway.Operator.Patch(path, new { logo = "" }, IfMatch.Any).IsStatus(200);
         await gateway.Public.Get($"/pictures/{logo}-480.jpg").IsStatus(404);
     }
+
+    [Theory, InlineData("centres"), InlineData("members"), InlineData("networks")]
+    public async Task a_profile_is_saved_without_an_erased_logo_and_keeps_its_own(string kind)
+    {
+        var path = $"/v1/{kind}/{await CreateOrganisation(kind)}";
+        var erased = await Upload(gateway, await gateway.CreateCentre());
+        var logo = await Upload(gateway, await gateway.CreateCentre());
+        await gateway.Operator.Delete($"/v1/pictures/{erased}").IsStatus(204);
+
+        var without = await gateway.Operator.Patch(path, new { logo = erased }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Patch(path, new { logo }, IfMatch.Any).IsStatus(200);
+        var kept = await gateway.Operator.Patch(path, new { logo = erased }, IfMatch.Any).IsStatus(200);
+
+        Assert.DoesNotContain(erased, without.Json.GetRawText(), StringComparison.Ordinal);
+        Assert.Equal(logo, kept.Text("logo"));
+    }
+
+    private Task<string> CreateOrganisation(string kind) =>
+        kind switch
+        {
+            "centres" => gateway.CreateCentre(),
+            "members" => gateway.CreateMember(),
+            _ => gateway.CreateNetwork(),
+        };
 
     internal static IEnumerable<string> Captions(Reply update) =>
         update
