@@ -9,10 +9,7 @@ internal static class ResponseNotices
         var centres = applied.After.Response.Parties;
         return applied.Change switch
         {
-            ConsultationChanged when applied.After.Plan != applied.Before.Plan => Notify(
-                "consultation.plan_moved",
-                centres
-            ),
+            ConsultationChanged when HasMovedDate(applied) => Notify("consultation.plan_moved", centres),
             ResponseBegun => Notify("response.begun", centres),
             PartyAdded { TellsOnlyParty: true } added => Notify("response.party_added", [added.Party]),
             PartyAdded => Notify("response.party_added", centres),
@@ -66,6 +63,14 @@ internal static class ResponseNotices
                     """
                 )
             );
+    }
+
+    /// <summary>Removing an earlier release's timetable moves no date, because its next stop becomes the reply date.</summary>
+    private static bool HasMovedDate(AppliedEvent<Consultation, ConsultationEvent> applied)
+    {
+        var keepsDeadline = applied.After.Deadline == applied.Before.Deadline;
+        var onlyRemovesStops = keepsDeadline && !Planning.HasStops(applied.After.Rule);
+        return applied.After.Plan != applied.Before.Plan && !onlyRemovesStops;
     }
 
     /// <summary>The organisations whose signature on a section became invalid by the change.</summary>

@@ -51,6 +51,12 @@ public partial class TellingTheCentres
         new("moves the deadline before anybody answers", Opened, it => Change(it, new(Deadline.AddDays(1))), ""),
         new("moves the deadline", Begun, it => Change(it, new(Deadline.AddDays(1))), $"consultation.plan_moved: {All}"),
         new("reminds at other times", Begun, it => Change(it, new(Rule: new(0, 0, 0, [5]))), ""),
+        new(
+            "loses the timetable of an earlier release",
+            Begun with { Rule = new(21, 10, 3, [7, 2, 1]) },
+            it => TimetableConversion.EventsIfDue(it, Noon),
+            ""
+        ),
         new("puts the title right", Begun, it => Change(it, new(Title: "NOU 2026: 2")), ""),
         new("begins", Opened, Begin, $"response.begun: {All}"),
         new("comments", Begun, it => it.Comment(Editor(Varres), new(Section: 1, Thread: null, "Er vi enige?")), ""),
