@@ -35,6 +35,7 @@ internal static class ConsultationApiRules
             [ConsultationOperations.AddParty],
             """
             The lead can add parties until the response is submitted. A party leaves with `DELETE` on the same path.
+            That removes its verdict, also a dissent.
             """
         );
 
@@ -277,6 +278,8 @@ internal static class ConsultationApiRules
             Once the response is submitted or abandoned, you can erase current texts too. That also erases
             the submitted file: `…/submission/file` returns `410 submission.file_redacted`, and the exports contain the
             remaining texts.
+
+            A party whose latest statement is erased gets the task `response.statement_erased`.
             """
         );
 

@@ -79,6 +79,7 @@ public static class TaskKinds
         new(TaskTypes.ReportFindings, TaskGroup.Work, TaskPage.Item, ClearedBy.Person, MailedTo.Staff),
         new(TaskTypes.CalendarReview, TaskGroup.Work, TaskPage.Calendar, ClearedBy.Person, MailedTo.Staff),
         new(TaskTypes.CalendarFailing, TaskGroup.Work, TaskPage.Calendar, ClearedBy.Person, MailedTo.Staff),
+        new(TaskTypes.StatementErased, TaskGroup.Notice, TaskPage.Item, ClearedBy.Person, MailedTo.Centre),
     ];
 
     private static readonly ImmutableDictionary<string, TaskKind> byType = All.ToImmutableDictionary(it => it.Type);

@@ -254,6 +254,10 @@ public sealed class TaskPhrases(string language)
             "Arbeidet med den felles teksten er gitt opp",
             "Arbeidet med den felles teksten er gitt opp",
             "The joint text has been abandoned"],
+        TaskTypes.StatementErased => this[
+            "Forbeholdet eller begrunnelsen deres er slettet fra den felles teksten",
+            "Atterhaldet eller grunngjevinga dykkar er sletta frå den felles teksten",
+            "Your reservation or reasons have been erased from the joint text"],
         TaskTypes.Resumed => this[
             "Arbeidet med den felles teksten er i gang igjen",
             "Arbeidet med den felles teksten er i gang att",

@@ -248,6 +248,9 @@ public static class TaskTypes
     /// <summary>As the lead of a joint text, see who has said no, or has signed with a reservation.</summary>
     public const string ResponseAnswered = "response.answered";
 
+    /// <summary>Note that the words of the organisation's reservation or no were erased.</summary>
+    public const string StatementErased = "response.statement_erased";
+
     /// <summary>Start sign-off of a joint response whose text is final.</summary>
     public const string Signing = "response.signing";
 

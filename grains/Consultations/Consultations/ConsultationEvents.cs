@@ -311,6 +311,10 @@ internal sealed record ResponseRedacted(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfDocuments { get; init; }
 
+    /// <summary>True if the <see cref="Centre"/> loses its current statement, and is notified of that.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool TellsParty { get; init; }
+
     public static ResponseRedacted ForDocuments(ImmutableArray<string> hashes) =>
         new(ResponsePart.None, Number: null, Version: null, Centre: null, hashes, Reason: "") { IsOfDocuments = true };
 }

@@ -43,6 +43,9 @@ public enum PartyChangeKind
 
     /// <summary>A party signed the recipient's text with a reservation.</summary>
     SignedWithReservation,
+
+    /// <summary>The lead or an operator erased the words of the recipient's reservation or no.</summary>
+    StatementErased,
 }
 
 /// <summary>A change that the parties of a joint text are told of.</summary>

@@ -28,7 +28,7 @@ internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change
         TaskType() switch
         {
             TaskTypes.HearingMoved or TaskTypes.HearingCancelled => true,
-            TaskTypes.Decided or TaskTypes.ResponseAnswered => true,
+            TaskTypes.Decided or TaskTypes.ResponseAnswered or TaskTypes.StatementErased => true,
             _ => CountsAsNo && Recipient == lead,
         };
 
@@ -43,6 +43,7 @@ internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change
             PartyChangeKind.HearingCancelled => TaskTypes.HearingCancelled,
             PartyChangeKind.Sent => TaskTypes.Sent,
             PartyChangeKind.GivenUp => TaskTypes.GivenUp,
+            PartyChangeKind.StatementErased => TaskTypes.StatementErased,
             PartyChangeKind.Declined or PartyChangeKind.SignedWithReservation => TaskTypes.ResponseAnswered,
             _ when Change.IsDecision() => TaskTypes.Decided,
             _ => TaskTypes.Parties,

@@ -60,18 +60,30 @@ internal sealed partial record JointResponse
                 redaction.Centre,
                 texts,
                 redaction.Reason
-            );
+            )
+            {
+                TellsParty = Verdicts.Any(LosesStatement),
+            };
+        }
+
+        bool LosesStatement(CentreVerdict verdict)
+        {
+            var isOfAnotherParty = verdict.Centre == redaction.Centre && verdict.Centre != Lead;
+            return isOfAnotherParty && verdict.TextHash is { } hash && texts.Contains(hash);
         }
     }
 
     private JointResponse With(ResponseRedacted erasure)
     {
-        return this with
+        var after = this with
         {
             RedactedHashes = RedactedHashes.Union(erasure.Hashes),
             Sections = [.. Sections.Select(it => IsErased(it) ? it with { Title = "" } : it)],
             Verdicts = Verdicts.RemoveAll(LosesLapsedReservation),
         };
+        return erasure is { TellsParty: true, Centre: { } party }
+            ? after.WithNotified([party], new PartyChange(PartyChangeKind.StatementErased, Lead))
+            : after;
 
         bool IsErased(Section section) =>
             (erasure.Part, erasure.Number, erasure.Version) == (ResponsePart.Section, section.Number, section.Version);

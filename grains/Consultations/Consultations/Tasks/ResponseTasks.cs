@@ -40,13 +40,14 @@ internal static class ResponseTasks
         return [.. work, .. notices];
     }
 
-    /// <summary>True for the notice of an answer, a message, or the end of a text, amendment or thread.</summary>
+    /// <summary>True for the notice of an answer, a message, an erasure, or the end of a text, amendment or thread.</summary>
     public static bool OutlastsDeadline(ResponseStep step) =>
         step.Type
             is TaskTypes.Sent
                 or TaskTypes.GivenUp
                 or TaskTypes.Decided
                 or TaskTypes.ResponseAnswered
+                or TaskTypes.StatementErased
                 or TaskTypes.Message;
 
     private static bool NeedsOpenText(ResponseStep step) => step.Type is TaskTypes.Signature or TaskTypes.Discussion;

@@ -33,6 +33,20 @@ public class TellingThePartiesOfTheEnd
     }
 
     [Fact]
+    public void a_party_is_notified_when_its_published_statement_is_erased()
+    {
+        var dissent = asked.VerdictOf(Bikuben, Verdict.Dissent) with { TextHash = "statement" };
+        var answered = asked.After(asked.Judge(dissent, "Vi er uenige."));
+        var sent = answered.After(answered.Submit());
+        ResponseRedaction redaction = new(ResponsePart.Verdict, Number: null, Version: null, Bikuben, "Et navn");
+
+        var erased = sent.After(it => it.Redact(Editor(Kbt), redaction, ["statement"]));
+
+        Assert.Contains(TasksOf(Bikuben, erased), it => it.Type == TaskTypes.StatementErased);
+        Assert.DoesNotContain(TasksOf(Varres, erased), it => it.Type == TaskTypes.StatementErased);
+    }
+
+    [Fact]
     public void a_submission_or_abandonment_stored_by_an_earlier_release_notifies_nobody()
     {
         Assert.Empty(TasksOf(Bikuben, asked.With(new ResponseSubmitted(asked.BuildSubmission()))));

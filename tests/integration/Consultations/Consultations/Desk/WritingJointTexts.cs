@@ -230,6 +230,7 @@ public class WritingJointTexts(RunningGateway gateway)
         await lead.Press("Ta opp arbeidet igjen", ("grunn", "Flere vil"));
         await lead.Press("Ta med", ("ny-part", late));
         await lead.Press("Gi fra oss ledelsen", ("ny-leder", late));
+        lead.Shows("Svaret deres blir tatt ut");
         await lead.Press("Vi trekker oss");
 
         using var heir = await Visitor.SignInAt(gateway, late);

@@ -84,9 +84,12 @@ internal static class PartyWords
         public string HandOverLead => words["Gi fra oss ledelsen", "Gi frå oss leiinga", "Hand over the lead"];
         public string WantToLeaveText => words["Vil dere trekke dere?", "Vil de trekkje dykk?", "Withdraw from this joint text"];
         public string LeavingTextMeans => words[
-            "Da gjelder ikke signaturen deres, og dere ser ikke teksten lenger. Det dere har skrevet, blir stående.",
-            "Då gjeld ikkje signaturen dykkar, og de ser ikkje teksten lenger. Det de har skrive, blir ståande.",
-            "Your signature will no longer count, and you will lose access to the text. Anything you have written will be kept."];
+            "Svaret deres blir tatt ut, enten det er en signatur, et forbehold eller et nei med begrunnelse. Dere ser ikke teksten lenger. "
+                + "Kommentarer, forslag og det dere har skrevet i selve teksten, blir stående.",
+            "Svaret dykkar blir teke ut, anten det er ein signatur, eit atterhald eller eit nei med grunngjeving. De ser ikkje teksten lenger. "
+                + "Kommentarar, forslag og det de har skrive i sjølve teksten, blir ståande.",
+            "Your answer will be removed, whether it is a signature, a reservation or a no with your reasons. You will lose access to the text. "
+                + "Your comments, suggestions and contributions to the text itself will be kept."];
         public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "Leave this joint text"];
         public string WeHaveSeenIt => words["Vi har sett det", "Vi har sett det", "Dismiss"];
         public string WhoSpeaks => words["Hvem har ordet?", "Kven har ordet?", "Speakers"];
@@ -143,6 +146,10 @@ internal static class PartyWords
                 $"{name} har avsluttet samtalen dere var med i.",
                 $"{name} har avslutta samtalen de var med i.",
                 $"{name} has resolved a thread that involved you."],
+            PartyChangeKind.StatementErased => words[
+                $"Forbeholdet eller begrunnelsen deres er slettet for godt. Spør {name} hvis dere vil vite hvorfor.",
+                $"Atterhaldet eller grunngjevinga dykkar er sletta for godt. Spør {name} om de vil vite kvifor.",
+                $"Your reservation or reasons have been erased permanently. Ask {name} if you want to know why."],
             _ => words[
                 $"{name} leder arbeidet nå.",
                 $"{name} leier arbeidet no.",
