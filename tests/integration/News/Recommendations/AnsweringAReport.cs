@@ -65,6 +65,25 @@ public class AnsweringAReport(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task a_stale_form_changes_the_service_and_keeps_the_corrected_text()
+    {
+        var centre = await gateway.CreateCentre();
+        var (report, there) = await Report(centre);
+        using var writer = await Visitor.SignInAt(gateway, centre);
+        await writer.Open($"/desk/{centre}/saker/{report}/anbefalinger");
+        await writer.Press("Legg til", ("tekst-ny", "Spør naboen min."), ("tjeneste-ny", "Legekontoret"));
+        var stalePage = writer.Page;
+        await writer.Press("Lagre", ("tekst-1", "Spør alle."), ("slett-gammelt", "on"));
+
+        writer.Page = stalePage;
+        await writer.Press("Lagre", ("tjeneste-1", "Legevakta"));
+
+        var published = Encoding.UTF8.GetString((await gateway.Public.Get(there)).IsStatus(200).Body);
+        Assert.Contains("Legevakta", published, StringComparison.Ordinal);
+        Assert.DoesNotContain("naboen", published, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task the_recommendations_of_a_withdrawn_report_get_410()
     {
         var centre = await gateway.CreateCentre();

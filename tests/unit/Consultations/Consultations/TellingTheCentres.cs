@@ -53,7 +53,10 @@ public partial class TellingTheCentres
         new("reminds at other times", Begun, it => Change(it, new(Rule: new(0, 0, 0, [5]))), ""),
         new(
             "loses the timetable of an earlier release",
-            Begun with { Rule = new(21, 10, 3, [7, 2, 1]) },
+            Begun with
+            {
+                Rule = new(21, 10, 3, [7, 2, 1]),
+            },
             it => TimetableConversion.EventsIfDue(it, Noon),
             ""
         ),

@@ -49,6 +49,9 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             { ButtonName = "til", AllowedButtonValues = [OfferingButtons.Pause, OfferingButtons.Publish, OfferingButtons.End, DeskButtons.Erase] },
     ];
 
+    public static Field NoteInput(DeskWords words, string? stored) =>
+        Field.ForDeclaredText(DateNoteFields.Text, words.NoteOfDate, NoteField, stored);
+
     private DeskHandler Show => renderer.CreateShowPageHandler<OfferingEditPage, OfferingForm>(LoadFormModel);
 
     private DeskHandler Save =>
@@ -301,6 +304,14 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         CancellationToken cancellation
     )
     {
+        var stored = await grains.Offering(id).Get(request.By, cancellation);
+        var input = NoteInput(request.Context.Words, stored.Value?.Facts.NoteOn(day));
+        request = await FormMerge.MergeWholeFields(request, Form.OfPublicFields(input));
+        if (request.HasConflicts)
+        {
+            return await Show(request, cancellation);
+        }
+
         DateNote note = new(day, request.ReadLineOrNull(NoteField, DateNoteLimits.Text));
         var written = await grains.Offering(id).SetDateNote(request.CreateCommand(), note, cancellation);
         var message = note.Text is null ? OfferingMessages.NoteErased : OfferingMessages.NoteSaved;

@@ -1,11 +1,13 @@
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Comments;
 using NetworkBackend.Web.Desk.Responses.Erasures;
 using NetworkBackend.Web.Desk.Responses.Feedback;
+using NetworkBackend.Web.Desk.Responses.Finishing;
 using NetworkBackend.Web.Desk.Responses.Parties;
 using NetworkBackend.Web.Desk.Responses.Sections;
 using NetworkBackend.Web.Desk.Versions;
@@ -35,7 +37,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         new("confirmFinding", "POST", ResponseLinks.Route.ConfirmFinding(new("{finding}")), Role.Editor, ConfirmFindingIsPublishable),
         new("submitResponse", "POST", ResponseLinks.Route.Submit, Role.Editor, CreateSubmission)
             { FindPublicTexts = new LetterLinks(grains).LoadTexts },
-        new("keepReceipt", "POST", ResponseLinks.Route.SaveReceipt, Role.Editor, SaveReceipt)
+        new("keepReceipt", "POST", ResponseLinks.Route.SaveReceipt, Role.Editor, WithRouteItemOrRedirect<ConsultationId>(SaveReceipt))
             { FindPublicTexts = LoadTextsToPublish, AllowedButtonValues = [ResponseButtons.MarkSent] },
     ];
 
@@ -311,45 +313,57 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             cancellation
         );
 
-    /// <summary>Saves the authority's receipt and the outcome of each proposal.</summary>
-    private Task<DeskResponse> SaveReceipt(DeskRequest request, CancellationToken cancellation) =>
-        RunCommandAndRespond(
-            request,
-            request.PressedButton == ResponseButtons.MarkSent
-                ? ResponseMessages.MarkedSent
-                : ResponseMessages.ReceiptSaved,
-            async grain =>
-            {
-                var points =
-                    from field in request.SubmittedFields.Keys
-                    where field.StartsWith("punkt-", StringComparison.Ordinal)
-                    let number = field["punkt-".Length..]
-                    let asked = request.ReadLine(field, OutcomePointLimits.Asked)
-                    where asked.Length > 0
-                    select new OutcomePoint(
-                        asked,
-                        request.ReadChoice($"utfall-{number}", OutcomeOfPoint.None),
-                        request.ReadTextOrNull($"merknad-{number}", OutcomePointLimits.Note)
-                    );
+    /// <summary>Confirms that the file was sent, or saves the authority's receipt and the outcome of each proposal.</summary>
+    private async Task<DeskResponse> SaveReceipt(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    {
+        var grain = grains.Consultation(id);
+        var isSending = request.PressedButton == ResponseButtons.MarkSent;
+        var stored = isSending ? null : (await grain.GetSubmission(request.By, cancellation)).Value;
+        var merged = request;
+        if (stored is not null && (await grain.Get(request.By, cancellation)).Value is { } consultation)
+        {
+            ReceiptFields fields = new(request.Context, consultation.Profile.Kind, stored);
+            merged = await FormMerge.MergeWholeFields(request, fields.Form);
+        }
 
-                // The form that says that it was sent lacks most fields, and must clear none.
-                var address = request.HasField("adresse") ? request.ReadUrl("adresse") ?? "" : null;
-                SubmissionChange change = new(
-                    request.ReadLineOrNull("kanal", SubmissionChangeLimits.Channel),
-                    request.ReadLineOrNull("kvittering", SubmissionChangeLimits.Receipt),
-                    Reference: null,
-                    address
-                )
-                {
-                    Outcome = TextsToPublish.FieldValuesWithPrefix(request, "punkt-").Any() ? [.. points] : null,
-                    SentAt = request.PressedButton == ResponseButtons.MarkSent ? request.Context.Site.Now : null,
-                    SentFile = request.ReadLineOrNull("filhash") is { } hash ? new FileHash(hash) : null,
-                    ErasesEarlier = request.ErasesEarlierVersions,
-                };
-                return (await grain.ChangeSubmission(request.CreateCommand(), null, change, cancellation)).Refusal;
-            },
-            cancellation
-        );
+        if (merged.HasConflicts)
+        {
+            return await Show(merged, cancellation);
+        }
+
+        var change = ReadSubmissionChange(merged);
+        var saved = await grain.ChangeSubmission(merged.CreateCommand(), stored?.Revision, change, cancellation);
+        var message = isSending ? ResponseMessages.MarkedSent : ResponseMessages.ReceiptSaved;
+        return await page.RedirectOrShowRefusal(merged, id, saved.Refusal, message, cancellation);
+    }
+
+    private static SubmissionChange ReadSubmissionChange(DeskRequest request)
+    {
+        var points = Enumerable
+            .Range(0, int.MaxValue)
+            .TakeWhile(index => request.HasField($"punkt-{index}"))
+            .Select(index => new OutcomePoint(
+                request.ReadLine($"punkt-{index}", OutcomePointLimits.Asked),
+                request.ReadChoice($"utfall-{index}", OutcomeOfPoint.None),
+                request.ReadTextOrNull($"merknad-{index}", OutcomePointLimits.Note)
+            ))
+            .Where(point => point.Asked.Length > 0);
+
+        // The form that says that it was sent lacks most fields, and must clear none.
+        var address = request.HasField("adresse") ? request.ReadUrl("adresse") ?? "" : null;
+        return new(
+            request.ReadLineOrNull("kanal", SubmissionChangeLimits.Channel),
+            request.ReadLineOrNull("kvittering", SubmissionChangeLimits.Receipt),
+            Reference: null,
+            address
+        )
+        {
+            Outcome = request.HasField("punkt-0") ? [.. points] : null,
+            SentAt = request.PressedButton == ResponseButtons.MarkSent ? request.Context.Site.Now : null,
+            SentFile = request.ReadLineOrNull("filhash") is { } hash ? new FileHash(hash) : null,
+            ErasesEarlier = request.ErasesEarlierVersions,
+        };
+    }
 
     /// <summary>Returns the response as a Word document; after submission, the submitted file.</summary>
     private async Task<DeskResponse> DownloadWordFile(

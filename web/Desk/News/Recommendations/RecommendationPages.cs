@@ -2,6 +2,7 @@ using System.Globalization;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Updates;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.PersonalData;
@@ -72,6 +73,16 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
     )
     {
         var number = request.ReadNumber("nummer");
+        if (number is not null && !request.HasField("fjern"))
+        {
+            request = await MergeWithStored(request, id, number.Value, it => it.CorrectionForm, cancellation);
+        }
+
+        if (request.HasConflicts)
+        {
+            return await Show(request, cancellation);
+        }
+
         var outcome = request.HasField("fjern")
             ? await grains.Recommendations(id).RemoveRecommendation(request.CreateCommand(), number ?? 0, cancellation)
             : await grains
@@ -90,6 +101,16 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         }
 
         var isAnswer = request.HasField(FieldName("ord", number));
+        if (isAnswer)
+        {
+            request = await MergeWithStored(request, id, number, it => it.AnswerForm, cancellation);
+        }
+
+        if (request.HasConflicts)
+        {
+            return await Show(request, cancellation);
+        }
+
         if (isAnswer && !Enum.TryParse<ServiceAnswer>(request.ReadText(FieldName("svar", number)), out _))
         {
             return await Show(request.WithError(request.Context.Words.WhatIsYourAnswer), cancellation);
@@ -125,6 +146,21 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
             cancellation
         );
         return await RedirectOrShowRefusal(request, id, outcome, RecommendationMessages.FollowUpSaved, cancellation);
+    }
+
+    private async Task<DeskRequest> MergeWithStored(
+        DeskRequest request,
+        UpdateId id,
+        int number,
+        Func<RecommendationFields, Form> chooseForm,
+        CancellationToken cancellation
+    )
+    {
+        var found = await grains.Recommendations(id).Get(request.By, cancellation);
+        var stored = found.Value?.Items.FirstOrDefault(it => it.Number == number);
+        return stored is null
+            ? request
+            : await FormMerge.MergeWholeFields(request, chooseForm(new(request.Context, stored)));
     }
 
     private async Task<DeskResponse> RedirectOrShowRefusal(

@@ -154,6 +154,13 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         CancellationToken cancellation
     )
     {
+        var storedForm = Form.OfPublicFields(ReasonField(request.Context.Words, update.Reason));
+        request = await FormMerge.MergeWholeFields(request, storedForm);
+        if (request.HasConflicts)
+        {
+            return await RenderRemovedUpdate(request, update, cancellation);
+        }
+
         var corrected =
             update.State != UpdateState.Withdrawn
                 ? update

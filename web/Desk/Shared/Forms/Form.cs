@@ -63,6 +63,9 @@ public abstract class Form
     /// <summary>True if what is stored is public, or has been checked for that.</summary>
     internal bool IsPublic { get; init; }
 
+    /// <summary>True for a form of <see cref="OfPublicFields"/>. It has no version and no draft.</summary>
+    internal bool IsSmall { get; private init; }
+
     /// <summary>Says whether it is public after a merged request; null if no button changes that.</summary>
     internal Func<DeskRequest, bool>? IsPublicAfterRequest { get; init; }
 
@@ -99,6 +102,17 @@ public abstract class Form
     private IEnumerable<Field> FlattenedInputs => Fields.SelectMany(it => it.GroupInputsOrSelf);
 
     internal Field this[string name] => FlattenedInputs.First(it => it.Name == name);
+
+    /// <summary>
+    /// One of a page's small forms that replace public texts. The page places its inputs, and its handler calls
+    /// <see cref="FormMerge.MergeWholeFields"/>.
+    /// </summary>
+    internal static Form OfPublicFields(params IEnumerable<Field> fields)
+    {
+        Form form = new SmallForm { IsPublic = true, IsSmall = true };
+        form.Fields.AddRange(fields.Select(it => it with { FoldTitle = Unplaced }));
+        return form;
+    }
 
     /// <summary>The fields in a fold; with null, those that are seen at first.</summary>
     internal IEnumerable<Field> FieldsInFold(string? fold) =>
@@ -139,6 +153,8 @@ public abstract class Form
             return text == field.DisplayValue ? text : TypedLinks.RemoveReaders(text);
         }
     }
+
+    private sealed class SmallForm : Form;
 }
 
 /// <summary>A form that also turns what was typed into a record.</summary>

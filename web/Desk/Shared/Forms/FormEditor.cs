@@ -73,7 +73,7 @@ internal sealed class FormEditor(
                 var merged = await FormMerge.Merge(request, form, (field, digest) =>
                     MergeText(request, form, field, digest, cancellation)
                 );
-                var hasConflicts = !merged.Context.MergeConflicts.IsEmpty;
+                var hasConflicts = merged.HasConflicts;
 
                 // Also with conflicts: a form that is sent twice conflicts with itself, and gets its first answer.
                 var isHeld = HeldPublication.IsNeeded(request, form);

@@ -101,6 +101,27 @@ internal static class FormMerge
         return (request with { Context = request.Context with { MergeConflicts = [.. conflicts] } }).WithFields(merged);
     }
 
+    /// <summary>
+    /// Merges a form whose texts have no versions to compare with. A request with conflicts comes back with its error.
+    /// </summary>
+    public static async Task<DeskRequest> MergeWholeFields(DeskRequest request, Form storedForm)
+    {
+        // A script, or a button that only erases, has shown no text that could be outdated.
+        if (!request.HasField(Base))
+        {
+            return request;
+        }
+
+        var merged = await Merge(request, storedForm, (field, _) => Task.FromResult(ConflictIn(field)));
+        return merged.HasConflicts ? merged.WithError(request.Context.Words.ChangedMeanwhile) : merged;
+
+        MergedText ConflictIn(Field field)
+        {
+            var mine = request.ReadText(field.Name).Trim('\n');
+            return MergedText.FromDifferences([new(DifferenceKind.Conflict, "", mine, field.DisplayValue.Trim('\n'))]);
+        }
+    }
+
     private static ILookup<string, string> ReadBaseDigests(DeskRequest request) =>
         request.ReadText(Base).Split(' ').Select(it => it.Split(':')).ToLookup(it => it[0], it => it[^1]);
 

@@ -107,6 +107,9 @@ public sealed record DeskRequest(
     /// </summary>
     public IFormCollection? FieldsBeforeMerge { get; init; }
 
+    /// <summary>True if merging found fields that others have changed too.</summary>
+    public bool HasConflicts => !Context.MergeConflicts.IsEmpty;
+
     /// <summary>The caller.</summary>
     public Caller By => Context.By;
 

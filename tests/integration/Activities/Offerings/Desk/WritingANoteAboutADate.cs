@@ -1,4 +1,6 @@
 using System.Text;
+using AngleSharp.Dom;
+using AngleSharp.Html.Dom;
 using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Offerings.Desk;
@@ -66,12 +68,26 @@ public sealed class WritingANoteAboutADate(RunningGateway gateway) : IAsyncLifet
     [Fact]
     public async Task a_note_shows_once_on_every_page_and_calendar_until_it_is_erased()
     {
-        await _kari.Press(Save, ("dato", _day), ("beskjed", Note));
+        await SaveNote(Note);
         Assert.All(await CountNotes(), it => Assert.Equal((it.Path, 1), it));
         var week = await gateway.Public.Http.GetStringAsync($"/uke/{_centre}?uke={_day}");
         Assert.Contains("stasjonen", week, StringComparison.Ordinal);
 
-        await _kari.Press(Save, ("dato", _day), ("beskjed", ""));
+        await SaveNote("");
+        Assert.All(await CountNotes(), it => Assert.Equal((it.Path, 0), it));
+    }
+
+    [Fact]
+    public async Task a_stale_form_does_not_bring_an_erased_note_back()
+    {
+        await SaveNote(Note);
+        var stalePage = _kari.Page;
+        await SaveNote("");
+
+        _kari.Page = stalePage;
+        await SaveNote($"{Note} som vanlig");
+
+        Assert.NotNull(_kari.Page.QuerySelector("[name=velg-beskjed]"));
         Assert.All(await CountNotes(), it => Assert.Equal((it.Path, 0), it));
     }
 
@@ -103,7 +119,7 @@ public sealed class WritingANoteAboutADate(RunningGateway gateway) : IAsyncLifet
     [Fact]
     public async Task a_note_with_a_telephone_number_waits_for_the_check_for_personal_data()
     {
-        await _kari.Press(Save, ("dato", _day), ("beskjed", $"{Note}. Ring Kari på 912 34 567"));
+        await SaveNote($"{Note}. Ring Kari på 912 34 567");
 
         Assert.All(await CountNotes(), it => Assert.Equal((it.Path, 0), it));
         await _kari.Press("Dette kan stå, publiser");
@@ -132,6 +148,14 @@ public sealed class WritingANoteAboutADate(RunningGateway gateway) : IAsyncLifet
         await gateway
             .Operator.Put($"/v1/offerings/{_id}/dates/2020-01-07", new { note = Note }, IfMatch.Any)
             .IsProblem(422, "offering.no_date_for_note");
+    }
+
+    private Task SaveNote(string note)
+    {
+        var button = _kari
+            .Page.QuerySelectorAll<IHtmlButtonElement>("button")
+            .First(it => it.TextContent == Save && it.Form!.QuerySelector($"[name=dato][value='{_day}']") is not null);
+        return _kari.Press(button, [("beskjed", note)]);
     }
 
     private async Task<(string Path, int Count)[]> CountNotes()

@@ -111,7 +111,9 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await Answer(_lead, Verdict.Sign);
         await Answer(_party, Verdict.Dissent, "Ring 912 34 567.");
         await _follower.Follow(_party, TaskTypes.Findings, "912 34 567");
-        await _grain.WriteSection(By(_lead), 2, basedOn: 3, section with { Text = "En rettet tekst." }, default).Succeeds();
+        await _grain
+            .WriteSection(By(_lead), 2, basedOn: 3, section with { Text = "En rettet tekst." }, default)
+            .Succeeds();
         ResponseRedaction redaction = new(ResponsePart.Verdict, Number: null, Version: null, new(_party), "Et nummer");
         await _grain.RedactResponse(By(_lead), redaction, default).Succeeds();
         await _follower.Follow(_party, TaskTypes.StatementErased, "slettet for godt");

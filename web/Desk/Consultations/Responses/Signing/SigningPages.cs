@@ -4,6 +4,7 @@ using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Words;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
 namespace NetworkBackend.Web.Desk.Responses.Signing;
@@ -33,6 +34,9 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
     public static string HashStatement(string statement) =>
         Digests.HashInputValues([string.Concat(statement.Where(it => !char.IsWhiteSpace(it)))]);
 
+    public static Field StatementField(DeskWords words, VerdictView? stored) =>
+        Field.ForDeclaredText(GivenVerdictFields.Text, words.ReservationOrReason, "ord", stored?.Text?.Trim());
+
     private async Task<DeskResponse> RecordVerdict(
         DeskRequest request,
         ConsultationId id,
@@ -45,6 +49,12 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
         }
 
         var grain = grains.Consultation(id);
+        request = await MergeWithStoredStatement(request, grain, cancellation);
+        if (request.HasConflicts)
+        {
+            return await page.Show(request, cancellation);
+        }
+
         var verdict = ReadVerdict(request);
         if (verdict.Verdict == Verdict.SignExcept && IsUntouched(request, EarlierReasonField))
         {
@@ -72,6 +82,18 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
 
         var judged = await grain.GiveVerdict(request.CreateCommand(), request.Organisation, verdict, cancellation);
         return await page.RedirectOrShowRefusal(request, id, judged.Refusal, ResponseMessages.Answered, cancellation);
+    }
+
+    private static async Task<DeskRequest> MergeWithStoredStatement(
+        DeskRequest request,
+        IConsultationGrain grain,
+        CancellationToken cancellation
+    )
+    {
+        var response = await grain.GetResponse(request.By, cancellation);
+        var stored = response.Value?.Verdicts.FirstOrDefault(it => it.Centre == request.Organisation);
+        var storedForm = Form.OfPublicFields(StatementField(request.Context.Words, stored));
+        return await FormMerge.MergeWholeFields(request, storedForm);
     }
 
     private static bool IsUntouched(DeskRequest request, string hashField) =>
