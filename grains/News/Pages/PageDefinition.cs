@@ -71,10 +71,16 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
         }
 
         var isGone = !applied.After.IsPublic;
-        var type = isGone ? "page.removed" : "page.written";
         return
         [
-            PublicChanges.InsertPublicChangeStatement(type, "page", applied.Id, applied.Version, applied.At, isGone),
+            PublicChanges.InsertPublicChangeStatement(
+                isGone ? "page.removed" : "page.written",
+                "page",
+                applied.Id,
+                applied.Version,
+                applied.At,
+                isGone
+            ),
         ];
     }
 

@@ -19,7 +19,7 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
                 small,
                 progress =>
                 {
-                    if (progress is { What: "updates", Done: 7 })
+                    if (progress is { What: "updates", Done: >= 7 })
                     {
                         stop.Cancel();
                     }

@@ -87,6 +87,11 @@ public class PastingRandomLists(RunningGateway gateway)
 
         // Without new times, another day would correct the last change.
         await desk.Save(hasNewTimes ? [("gjelder-fra", Day(7 * firstWeek))] : []);
+        for (var week = hasNewTimes ? firstWeek : 0; ended is not null && week < Weeks; week++)
+        {
+            _expected.Remove((ended, week));
+        }
+
         foreach (var (title, slot) in _list)
         {
             Assert.Equal($"{slot.Price} kr", (await desk.Group(title)).Text("price"));
@@ -153,7 +158,7 @@ public class PastingRandomLists(RunningGateway gateway)
         var dates =
             from entry in _expected
             let day = (7 * entry.Key.Week) + entry.Value.Day
-            where _list.ContainsKey(entry.Key.Title) && !_cancelled.Contains((entry.Key.Title, day))
+            where !_cancelled.Contains((entry.Key.Title, day))
             select $"{day} {entry.Value.Hour} {entry.Key.Title}";
         return dates.Append($"{SeminarDay} {_seminarHour} Fagdag");
     }
