@@ -21,9 +21,7 @@ public enum ChangeDoubt
     /// <summary>It moves a sentence.</summary>
     MovesText,
 
-    /// <summary>
-    /// The edit began with an erased version, or has many changes or a new name, and so may be a copy of one.
-    /// </summary>
+    /// <summary>A version is erased, so nobody can tell. An older copy can have the erased words.</summary>
     ErasedHistory,
 
     /// <summary>It writes a new sentence instead of a similar, newer one. The editor can also keep both.</summary>

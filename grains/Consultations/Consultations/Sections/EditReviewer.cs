@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using NetworkBackend.Formats.Diff.Merging;
 using NetworkBackend.Formats.Diff.Reviewing;
 using NetworkBackend.Formats.Prose;
@@ -10,7 +9,7 @@ internal sealed record VersionWithText(SectionVersion Version, string Text);
 
 /// <summary>Decides whether somebody must see the changes of a whole section before they go out. Pure.</summary>
 /// <param name="versions">All versions of the section, oldest first.</param>
-internal sealed partial class EditReviewer(List<VersionWithText> versions)
+internal sealed class EditReviewer(List<VersionWithText> versions)
 {
     /// <summary>An editor remembers this many changes of her own, and more can hide one that is not.</summary>
     private const int MaxUnlistedChanges = 3;
@@ -34,13 +33,12 @@ internal sealed partial class EditReviewer(List<VersionWithText> versions)
         var before = BlockText.Of(basedOn.Text);
         ReviewedEdit reviewed = new(before, text, HistoryAround(basedOn.Version.Number, before));
         var changes = reviewed.ListChanges();
-        var hasManyChanges = reviewed.IsRewrite || changes.Length > MaxUnlistedChanges;
-        var mayBeErasedCopy = requested.Version.IsErased || hasManyChanges || AddsName(basedOn.Text, text.Text);
-        if (HasErasedVersion && mayBeErasedCopy)
+        if (HasErasedVersion)
         {
             changes = [.. changes.Select(it => it with { Doubt = ChangeDoubt.ErasedHistory })];
         }
 
+        var hasManyChanges = reviewed.IsRewrite || changes.Length > MaxUnlistedChanges;
         var hasDoubts = changes.Any(it => it.Doubt != ChangeDoubt.None);
         var isFirstDraft = !HasErasedVersion && versions.TrueForAll(it => it.Text.Length == 0);
         var mustBeShown = !isFirstDraft && (hasManyChanges || hasDoubts);
@@ -48,19 +46,9 @@ internal sealed partial class EditReviewer(List<VersionWithText> versions)
         return new EditReview(basedOn.Version.Number, changes, mustBeShown, result);
     }
 
-    /// <summary>True for a capitalised word that the text lacked. Nobody can tell whether it is an erased name.</summary>
-    private static bool AddsName(string before, string after)
-    {
-        var known = Word().Matches(before).Select(it => it.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        return Word().Matches(after).Any(it => char.IsUpper(it.Value[0]) && !known.Contains(it.Value));
-    }
-
-    [GeneratedRegex(@"\p{L}+")]
-    private static partial Regex Word();
-
     private WordingHistory HistoryAround(int number, BlockText text)
     {
-        var sinceFirstDraft = versions.Where(it => !it.Version.IsErased).SkipWhile(it => it.Text.Length == 0).ToList();
+        var sinceFirstDraft = versions.SkipWhile(it => it.Text.Length == 0).ToList();
         var earlier = sinceFirstDraft.Where(it => it.Version.Number < number).Select(it => it.Text);
         var later = sinceFirstDraft.Where(it => it.Version.Number > number).Select(it => it.Text);
         return new(text, earlier, [.. later]);

@@ -225,28 +225,15 @@ public class ReviewingAnEdit
         Assert.Equal(isShown, review.MustBeShown);
     }
 
-    [Fact]
-    public void a_sole_writer_sees_her_reversal() => Assert.True(Review([Ten, Seven], Ten).MustBeShown);
-
-    [Theory]
-    [InlineData(3, $"{Ten} {Raffle}", false)]
-    [InlineData(3, Seven, false)]
-    [InlineData(3, $"{Seven} Sentrene lever av loddsalg, sier Torunn.", true)]
-    [InlineData(3, $"{Seven} {Raffle} Torunn er innlagt.", true)]
-    [InlineData(2, $"{Ten} {Raffle}", true)]
-    public void after_an_erasure_only_a_new_name_or_an_erased_base_is_listed(int basedOn, string edited, bool isListed)
+    [Theory, InlineData(false), InlineData(true)]
+    public void a_sole_writer_sees_her_reversal_and_after_an_erasure_every_change(bool isErased)
     {
-        List<VersionWithText> versions =
-        [
-            CreateVersion(1, "", isErased: true),
-            CreateVersion(2, "", isErased: true),
-            CreateVersion(3, $"{Seven} {Raffle}"),
-        ];
+        List<VersionWithText> versions = [CreateVersion(1, isErased ? "" : Ten, isErased), CreateVersion(2, Seven)];
 
-        var review = new EditReviewer(versions).Review(new(Section: 1, basedOn, edited)).Value!;
+        var review = new EditReviewer(versions).Review(new(Section: 1, BasedOn: 2, Ten));
 
-        Assert.Equal(isListed, review.MustBeShown);
-        Assert.All(review.Changes, it => Assert.Equal(isListed, it.Doubt == ChangeDoubt.ErasedHistory));
+        Assert.True(review.Value!.MustBeShown);
+        Assert.Equal(isErased, review.Value.Changes.All(it => it.Doubt == ChangeDoubt.ErasedHistory));
     }
 
     [Fact]
