@@ -84,7 +84,7 @@ export class Transport {
 
   /** The pages of a list. The change log has no last page: at its end, `next` leads to the same page again. */
   async *pages<P extends { next?: string | null }>(path: string, query?: Query, options?: CallOptions) {
-    for (let url = resolve(this.origin, path, query).href; ; ) {
+    for (let url = resolve(this.origin, path, query).href; ;) {
       const page = await this.json<P>("GET", url, options);
       yield page;
       const next = page.next ? resolve(this.origin, page.next).href : url;

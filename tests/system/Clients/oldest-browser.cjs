@@ -28,6 +28,7 @@ const dispensable = {
   'css.properties.text-wrap': 'headings break less evenly',
   'css.properties.user-select': 'the prefixed property applies',
   'css.properties.white-space-collapse': 'only the editor of Firefox needs it',
+  'css.selectors.-moz-meter-bar': 'only Firefox needs it',
 };
 
 /** @param {string[]} path The place of a feature in MDN's data. Unknown features pass. */

@@ -128,6 +128,13 @@ public sealed class FollowingThingsToTry(SiteInAnOrdinaryWeek site) : IClassFixt
         await Press(page, "Submit answer");
     }
 
-    private static Task Press(IPage page, string button) =>
-        SiteInABrowser.Follow(page.Locator($"main button:text-is('{button}'):visible").First);
+    /// <summary>Waits until the button is gone, because a script can send its form some time after the click.</summary>
+    private static async Task Press(IPage page, string label)
+    {
+        var button = page.Locator($"main button:text-is('{label}'):visible").First;
+        await button.EvaluateAsync("it => it.toggleAttribute('data-pressed')");
+        await button.ClickAsync();
+        await Expect(page.Locator("[data-pressed]")).ToHaveCountAsync(0, new() { Timeout = 60_000 });
+        await SiteInABrowser.WaitUntilLoaded(page);
+    }
 }
