@@ -72,10 +72,9 @@ internal sealed class Costing(
         request.Headers.Authorization = by is null ? null : new AuthenticationHeaderValue("Bearer", keys[by]);
         if (tag is not null)
         {
-            request.Headers.TryAddWithoutValidation(
-                method == HttpMethod.Get || tag == "*" ? "If-None-Match" : "If-Match",
-                tag
-            );
+            var isCreation = method == HttpMethod.Put && tag == "*";
+            var header = method == HttpMethod.Get || isCreation ? "If-None-Match" : "If-Match";
+            request.Headers.TryAddWithoutValidation(header, tag);
         }
 
         if (content is not null)
