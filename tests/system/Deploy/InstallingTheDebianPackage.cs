@@ -110,6 +110,11 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
             await Machine.Unpack("/mnt/previous", "/root/previous");
             await Machine.Do("touch /root/previous/LICENSE");
             await Build("1.0.0", "/root/previous");
+
+            // That program refuses this variable, which its own package did not set.
+            const string DropIns = "/etc/systemd/system/network-backend.service.d";
+            await Machine.Do($"mkdir -p {DropIns}");
+            await Machine.Do($@"printf '[Service]\nUnsetEnvironment=NETWORK_HOLD_WHILE\n' >{DropIns}/previous.conf");
         }
     }
 

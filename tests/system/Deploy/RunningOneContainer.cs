@@ -78,7 +78,7 @@ public class RunningOneContainer
             cp -r copies/network-backend volume/backups
             cp copies/erased.log volume/data/
             chown -R 1654:1654 volume
-            {{Step("Restore")}}
+            {{Step("Restore").Replace("--restore-from", "--real-server --restore-from", StringComparison.Ordinal)}}
             ready
             centre before
             add moved
