@@ -5,14 +5,15 @@ namespace NetworkBackend.Tests.Faults.Kills;
 
 /// <summary>
 /// Each gap between two lines of the write path, visited on purpose. Those of the outbox, e-mail, backups, restores,
-/// moves, upgrades, news from elsewhere, subscribers and webhooks are visited by the tests of these.
+/// moves, upgrades, closings, news from elsewhere, subscribers and webhooks are visited by the tests of these.
 /// </summary>
 public partial class DyingAtANamedPlace
 {
     // csharpier-ignore
     private static readonly string[] others = [
         "before-tell", "after-tell", "backup-", "restore-", "move-", "before-import", "before-poll-recorded", "before-subscription-recorded",
-        "before-delivery-recorded", "before-webhook-recorded", "before-mail-recorded", "picture-encrypted", "rebuild-"];
+        "before-delivery-recorded", "before-webhook-recorded", "before-mail-recorded", "picture-encrypted", "rebuild-",
+        "closing-step"];
 
     /// <summary>
     /// Every place that the code names in the write path, on every database. The short run has the two beside the
@@ -82,6 +83,7 @@ public partial class DyingAtANamedPlace
                         nameof(DyingWhileSubscribersAreTold),
                         nameof(DyingWhileWebhooksAreTold),
                         nameof(DyingWhileAnActivityIsTold),
+                        nameof(DyingInTheMiddleOfAClosing),
                     }.Select(it => Path.Combine(Repository.Root, "tests", "system", "Faults", "Kills", $"{it}.cs"))
                 )
                 .Select(File.ReadAllText)
