@@ -46,6 +46,19 @@ public sealed class DebianMachine : IAsyncLifetime
     /// </summary>
     public static string? Previous => Environment.GetEnvironmentVariable("NETWORK_TEST_PREVIOUS");
 
+    /// <summary>
+    /// The folder <c>deploy</c> of the checkout in which that program was built, which is <c>/mnt/previous-deploy</c>;
+    /// null if there is none.
+    /// </summary>
+    public static string? PreviousScripts
+    {
+        get
+        {
+            var folder = Previous is null ? null : Path.GetFullPath(Path.Combine(Previous, "../../../../deploy"));
+            return Directory.Exists(folder) ? folder : null;
+        }
+    }
+
     /// <summary>True if this machine can run one.</summary>
     public static bool IsPossible =>
         OperatingSystem.IsLinux()
@@ -75,6 +88,7 @@ public sealed class DebianMachine : IAsyncLifetime
             Path.Combine(System.Runtime.InteropServices.RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..")
         );
         string[] previousBinding = Previous is null ? [] : [$"--bind-ro={Previous}:/mnt/previous"];
+        string[] scriptsBinding = PreviousScripts is null ? [] : [$"--bind-ro={PreviousScripts}:/mnt/previous-deploy"];
         _guard = System.Diagnostics.Process.Start(
             new ProcessStartInfo(
                 "/bin/sh",
@@ -95,6 +109,7 @@ public sealed class DebianMachine : IAsyncLifetime
                     $"--bind-ro={Path.GetDirectoryName(Server.Program)}:/mnt/program",
                     $"--bind-ro={DeploymentFile.Root}:/mnt/deploy",
                     .. previousBinding,
+                    .. scriptsBinding,
                 ]
             )
             {

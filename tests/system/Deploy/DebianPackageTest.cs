@@ -41,8 +41,8 @@ public abstract class DebianPackageTest : IAsyncLifetime
 
     protected static string Install(string version) => $"version={version}\n{PackageManual.Upgrade}";
 
-    protected async Task Build(string version, string archive = "/root/archive") =>
-        await Machine.Do($"DPKG_DEB_COMPRESSOR_TYPE=none bash /mnt/deploy/debian/build.sh {archive} {version} .");
+    protected async Task Build(string version, string archive = "/root/archive", string scripts = "/mnt/deploy") =>
+        await Machine.Do($"DPKG_DEB_COMPRESSOR_TYPE=none bash {scripts}/debian/build.sh {archive} {version} .");
 
     protected async Task SetUpPostgres()
     {

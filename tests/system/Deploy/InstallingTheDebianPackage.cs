@@ -102,19 +102,14 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
         await Machine.Do("apt-get purge -y network-backend && test -s /etc/network-backend/journal.key");
     }
 
-    /// <summary>Makes 1.0.0 a package of the previous release's program, with the present scripts.</summary>
+    /// <summary>Makes 1.0.0 the previous release's package, with its own program and scripts.</summary>
     private async Task PackagePreviousReleaseIfAvailable()
     {
-        if (DebianMachine.Previous is not null)
+        if (DebianMachine.PreviousScripts is not null)
         {
             await Machine.Unpack("/mnt/previous", "/root/previous");
             await Machine.Do("touch /root/previous/LICENSE");
-            await Build("1.0.0", "/root/previous");
-
-            // That program refuses this variable, which its own package did not set.
-            const string DropIns = "/etc/systemd/system/network-backend.service.d";
-            await Machine.Do($"mkdir -p {DropIns}");
-            await Machine.Do($@"printf '[Service]\nUnsetEnvironment=NETWORK_HOLD_WHILE\n' >{DropIns}/previous.conf");
+            await Build("1.0.0", "/root/previous", "/mnt/previous-deploy");
         }
     }
 
