@@ -106,7 +106,11 @@ internal static class WeeklyChanges
                 Until = it.Until == last ? null : it.Until,
             }
         );
-        return stored with { Times = [.. relative], From = first, Until = last };
+        var shared = stored with { Times = [.. relative], From = first, Until = last };
+
+        // A time whose only dates are public holidays is valid only with days of its own.
+        var lacksDate = shared.Check()?.Code == WeeklyRefusals.NoDate.Code;
+        return lacksDate ? shared with { Times = [.. times] } : shared;
     }
 
     private static bool Continues(WeeklyTime wanted, WeeklyTime stored, DateOnly first)

@@ -23,6 +23,18 @@ public class ChangingTimesFromADay
     }
 
     [Fact]
+    public void a_monthly_time_whose_only_date_is_a_holiday_does_not_make_the_change_invalid()
+    {
+        // The only first Thursday of this period is Ascension Day.
+        var monthly = thursdays with { OfMonth = WeekOfMonth.First, From = new(2027, 3, 31) };
+        var wanted = Week(monthly, tuesdays) with { From = new(2027, 4, 2), Until = new(2027, 5, 10) };
+
+        var changed = WeeklyChanges.ChangeFrom(Week(monthly), wanted, first);
+
+        Assert.Null(changed.Check());
+    }
+
+    [Fact]
     public void weekdays_in_another_grouping_give_the_same_dates() =>
         Assert.True(
             WeeklyChanges.HaveSameDates(
