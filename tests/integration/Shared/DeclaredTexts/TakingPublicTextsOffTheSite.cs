@@ -20,7 +20,6 @@ public class TakingPublicTextsOffTheSite
         ["OfferingPlace.town"] = "It takes only the name of a town.",
         [@"ConsultationProfile.\w+ \((closed|past its deadline|submitted)\)"] =
             "These are the authority's words, and are final with the consultation. Its links can still be removed.",
-        [@"ConsultationProfile.(title|issuer|reference) \(signing\)"] = "The lead must first reopen the text.",
         ["PlannedQuestion."] = "Answers refer to it, so it cannot change afterwards. The manual warns against names.",
     };
 

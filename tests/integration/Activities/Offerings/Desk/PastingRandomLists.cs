@@ -64,12 +64,15 @@ public class PastingRandomLists(RunningGateway gateway)
     {
         var firstWeek = _random.Next(Weeks);
         var ended = _list.Count > 4 ? PickGroup() : null;
-        _list.Remove(ended ?? "");
         var hasNewTimes = false;
-        foreach (var title in _list.Keys.Where(_ => _random.Next(2) == 0).ToArray())
+        foreach (var title in _list.Keys.Where(it => it != ended && _random.Next(2) == 0).ToArray())
         {
             hasNewTimes |= ChangeGroup(title, firstWeek);
         }
+
+        // Without new times the page chooses the day, which this model does not know.
+        ended = hasNewTimes ? ended : null;
+        _list.Remove(ended ?? "");
 
         ChangeGroup($"Gruppe {++_groupsMade:000}", firstWeek: 0);
         var movesSeminar = _random.Next(2) == 0;
@@ -87,7 +90,7 @@ public class PastingRandomLists(RunningGateway gateway)
 
         // Without new times, another day would correct the last change.
         await desk.Save(hasNewTimes ? [("gjelder-fra", Day(7 * firstWeek))] : []);
-        for (var week = hasNewTimes ? firstWeek : 0; ended is not null && week < Weeks; week++)
+        for (var week = firstWeek; ended is not null && week < Weeks; week++)
         {
             _expected.Remove((ended, week));
         }

@@ -10,9 +10,20 @@ namespace NetworkBackend.Tests.UnsavedTexts.Desk;
 internal static partial class Typist
 {
     /// <summary>
-    /// Forms that are not kept: participants' details, sign-in addresses, and words to search for people.
+    /// Forms that are not kept: participants' details, sign-in addresses, words to search for people, numbers of visits,
+    /// and a calendar's secret address.
     /// </summary>
-    private static readonly string[] notKept = ["/folk", "/i-dag/antall", "/innsyn", "/innlogging", "/saker", "/svar"];
+    private static readonly string[] notKept =
+    [
+        "/folk",
+        "/i-dag/antall",
+        "/innsyn",
+        "/innlogging",
+        "/saker",
+        "/svar",
+        "/arets-tall/besok",
+        "/kalender/adresse",
+    ];
 
     /// <summary>
     /// Types into every form of these pages, opens it again, and throws the text away. Fails with a line for each that
