@@ -26,6 +26,7 @@ using NetworkBackend.Api.WebSub;
 using NetworkBackend.Changes;
 using NetworkBackend.Files;
 using NetworkBackend.Pictures;
+using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Web;
 using NetworkBackend.Web.Layout;
 
@@ -132,6 +133,11 @@ internal static class Gateway
         app.UseMiddleware<OutageMiddleware>();
         app.UseMiddleware<DeskSessionMiddleware>();
         app.UseMiddleware<AdmissionMiddleware>();
+        if (app.Services.GetService<SiloSettings>() is { HoldPath: not null, Cluster: null })
+        {
+            app.UseMiddleware<HoldMiddleware>();
+        }
+
         app.UseMiddleware<OldSiteMiddleware>();
         app.UseMiddleware<RequireJsonAcceptMiddleware>();
         app.UseMiddleware<ReadYourWritesMiddleware>();

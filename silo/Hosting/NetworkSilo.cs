@@ -63,7 +63,7 @@ public sealed record SiloSettings
     /// <summary>True for a place to try. It calls servers on this machine also when <see cref="IsOffline"/>.</summary>
     public bool IsSandbox { get; init; }
 
-    /// <summary>While this path exists, e-mail, webhooks and polls wait; null if they never do.</summary>
+    /// <summary>The path whose existence means <see cref="IsHeldBack"/>; null for none.</summary>
     public string? HoldPath { get; init; }
 
     /// <summary>True if the data folder was restored as a rehearsal, which is always offline.</summary>
@@ -74,6 +74,12 @@ public sealed record SiloSettings
     /// </summary>
     public bool HasErasuresToRepeat =>
         Cluster is null && File.Exists(Path.Combine(DataFolder, DataFiles.MissingErasures));
+
+    /// <summary>
+    /// True while the data may have what people have erased. E-mail, webhooks and polls wait, and so do most requests.
+    /// </summary>
+    /// <remarks>Asked in this order, because the copy job writes the erasures before it ends the hold.</remarks>
+    public bool IsHeldBack => Path.Exists(HoldPath) || HasErasuresToRepeat;
 
     /// <summary>A URL with information about this installation, sent to the servers of sources.</summary>
     public Uri? ContactUrlForSources { get; init; }
@@ -104,9 +110,7 @@ public sealed record SiloSettings
             {
                 AllowLoopback = SourcesAllowLoopback,
                 IsOffline = IsOffline || IsRehearsal,
-
-                // In this order, because the copy job writes the erasures before it ends the hold.
-                IsHeldBack = () => Path.Exists(HoldPath) || HasErasuresToRepeat,
+                IsHeldBack = () => IsHeldBack,
                 AllowsLoopbackOffline = IsSandbox,
                 InstallationUrl = PublicAddress,
             };

@@ -152,7 +152,10 @@ internal sealed record StartOptions
     /// </summary>
     public string? PlanCopy { get; init; }
 
-    /// <summary>A path. While it exists, the server holds back e-mail, webhooks and polls.</summary>
+    /// <summary>
+    /// A path. While it exists, e-mail, webhooks and polls wait, and a single server shows only opening hours, except
+    /// to the operator.
+    /// </summary>
     public string? HoldWhile { get; init; }
 
     /// <summary>Prints the number of centres, and exits.</summary>

@@ -118,7 +118,9 @@ public sealed class BootingASnapshot : DebianCopyTest
     {
         await WaitFor("systemctl show -p SubState network-backend-copy | grep auto-restart");
         await Machine.WaitUntilReady();
-        await Machine.Do($"curl -fsS http://127.0.0.1:8080/\n{IsHeld}");
+        await WaitFor("curl -fsS http://127.0.0.1:8080/");
+        await Machine.Do(IsHeld);
+        Assert.Contains("service.unavailable", await Machine.Do($"curl -s {Api}/{_story}"), StringComparison.Ordinal);
 
         // A start sends what is due before the server is ready.
         Assert.Equal("", await Machine.Do("cat /root/recipients"));

@@ -1,3 +1,5 @@
+using System.Text;
+using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Shared.Outbound;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Silo.Backups;
@@ -112,7 +114,7 @@ public sealed class WatchingTheCopy : IDisposable
     }
 
     [Fact]
-    public async Task email_waits_while_the_hold_lasts_and_the_api_answers()
+    public async Task email_waits_while_the_hold_lasts_and_the_operator_is_answered()
     {
         await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
         await File.WriteAllTextAsync(server.HoldFile, "");
@@ -125,6 +127,28 @@ public sealed class WatchingTheCopy : IDisposable
 
         File.Delete(server.HoldFile);
         Assert.NotEmpty(await server.SendMailAndReadSubjects("kari"));
+    }
+
+    [Fact]
+    public async Task the_public_gets_only_opening_hours_while_the_hold_lasts()
+    {
+        await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
+        var centre = await server.Gateway.CreateCentre();
+        var story = await server.Make("/v1/updates", ExampleItems.Update(centre, "Heges historie"));
+        await server.Do("POST", $"{story}/publish");
+        await File.WriteAllTextAsync(server.HoldFile, "");
+        await server.Restart(later: TimeSpan.FromMinutes(5));
+        var visitor = server.Gateway.Public;
+
+        await visitor.Get(story).IsProblem(503, "service.unavailable");
+        await visitor.Get("/nyheter").IsStatus(503);
+        await visitor.Get("/site/icon.svg").IsStatus(200);
+        await visitor.Get("/health/ready").IsStatus(200);
+        await server.Service<OpeningHoursCopyKeeper>().RefreshOpeningHoursCopy(CancellationToken.None);
+        Assert.DoesNotContain("Hege", await ReadPublicPage(server, $"/sentre/{centre}"), StringComparison.Ordinal);
+
+        File.Delete(server.HoldFile);
+        Assert.Contains("Hege", await ReadPublicPage(server, $"/sentre/{centre}"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -198,6 +222,12 @@ public sealed class WatchingTheCopy : IDisposable
             await check.RecordBackupsAndDatabases(_backups);
             return [.. await KeptDataRows.ReadOverdue(server.Service<IDatabase>(), server.Clock.GetUtcNow(), default)];
         }
+    }
+
+    private static async Task<string> ReadPublicPage(RestartedServer server, string path)
+    {
+        var page = await server.Gateway.Public.Get(path).IsStatus(200);
+        return Encoding.UTF8.GetString(page.Body);
     }
 
     private static async Task WriteLogs(RestartedServer server)
