@@ -8,8 +8,8 @@ usage() {
 bash deploy/secrets.sh [--host database] [--ssl-mode VerifyFull]
 
   --host      the host name of PostgreSQL for the silos (default: database, as in deploy/compose.yaml)
-  --ssl-mode  VerifyFull checks its certificate: use it for every database outside your own network. Also VerifyCA,
-              Require, Prefer (the default, which checks nothing) or Disable
+  --ssl-mode  VerifyFull checks its certificate, and is the default for a remote host. Also VerifyCA, Require, Disable
+              or Prefer, which checks nothing, and is the default for a host name without a dot
 
 Creates journal.key, keys.secret, database-password, database (the connection string with that password) and
 grafana-password in deploy/secrets. Store a copy of the first two, away from the database.
@@ -26,8 +26,7 @@ while [ $# -gt 0 ]; do
   esac
 done
 case "$ssl_mode" in
-  VerifyFull | VerifyCA | Require | Prefer | Disable) ;;
-  '') [ "$host" = database ] || echo "The certificate of $host will not be checked: add ;SSL Mode=VerifyFull to deploy/secrets/database." >&2 ;;
+  VerifyFull | VerifyCA | Require | Prefer | Disable | '') ;;
   *) usage >&2; exit 2 ;;
 esac
 

@@ -1,4 +1,5 @@
 using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Databases;
 using Npgsql;
 
 namespace NetworkBackend.Silo.Backups;
@@ -61,8 +62,11 @@ internal static class PostgresDatabaseCreator
     }
 
     /// <summary>Connects to any database on the same server, without a pool.</summary>
-    public static NpgsqlDataSource CreateDataSource(StorageOptions options, string database) =>
-        NpgsqlDataSource.Create(
-            new NpgsqlConnectionStringBuilder(options.PostgresConnectionString) { Database = database, Pooling = false }
-        );
+    public static NpgsqlDataSource CreateDataSource(StorageOptions options, string database)
+    {
+        var builder = PostgresConnectionStrings.Parse(options.PostgresConnectionString);
+        builder.Database = database;
+        builder.Pooling = false;
+        return NpgsqlDataSource.Create(builder);
+    }
 }

@@ -22,7 +22,7 @@ internal sealed partial class PostgresPrograms
     private PostgresPrograms(string folder, string connection)
     {
         _folder = folder;
-        NpgsqlConnectionStringBuilder builder = new(connection);
+        var builder = PostgresConnectionStrings.Parse(connection);
         var places = PostgresEndpoint.ParseAll(builder);
         _environment =
         [

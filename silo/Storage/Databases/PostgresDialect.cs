@@ -87,13 +87,11 @@ internal static partial class PostgresDialect
     /// </summary>
     public static NpgsqlConnectionStringBuilder ReaderConnectionSettings(StorageOptions options)
     {
-        var builder = new NpgsqlConnectionStringBuilder(options.PostgresConnectionString)
-        {
-            NoResetOnClose = true,
-            MaxAutoPrepare = 200,
-            AutoPrepareMinUsages = 2,
-            IncludeFailedBatchedCommand = true, // says which request of a batch failed
-        };
+        var builder = PostgresConnectionStrings.Parse(options.PostgresConnectionString);
+        builder.NoResetOnClose = true;
+        builder.MaxAutoPrepare = 200;
+        builder.AutoPrepareMinUsages = 2;
+        builder.IncludeFailedBatchedCommand = true; // says which request of a batch failed
         SetUnlessConfigured(builder, "Application Name", () => builder.ApplicationName = "network-backend");
         SetUnlessConfigured(builder, "Maximum Pool Size", () =>
             builder.MaxPoolSize = PoolSizes.Default.ReadConnections

@@ -149,6 +149,8 @@ internal static class PostgresInspection
         {
             { InnerException: System.Security.Authentication.AuthenticationException } =>
                 ". Use the host name in its certificate, and name a provider's own authority with Root Certificate= in the connection string.",
+            _ when error.Message.StartsWith("SSL connection requested", StringComparison.Ordinal) =>
+                " Turn on TLS in the database, or add SSL Mode=Prefer to the connection string if you trust the network.",
             PostgresException { SqlState: PostgresErrorCodes.TooManyConnections } =>
                 ". End other connections to it, or raise its limit.",
             _ => "",

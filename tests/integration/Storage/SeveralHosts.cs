@@ -41,6 +41,24 @@ public class SeveralHosts
                 .TargetSessionAttributes
         );
 
+    [Theory]
+    [InlineData("Host=db.example.org", SslMode.VerifyFull)]
+    [InlineData("Host=10.0.0.5:6000", SslMode.VerifyFull)]
+    [InlineData("Host=2001:db8::1", SslMode.VerifyFull)]
+    [InlineData("Host=localhost,db.example.org", SslMode.VerifyFull)]
+    [InlineData("Host=db.example.org;SSL Mode=Prefer", SslMode.Prefer)]
+    [InlineData("Server=db.example.org;sslmode=disable", SslMode.Disable)]
+    [InlineData("Host=127.0.0.1,[::1]:6000,localhost", SslMode.Prefer)]
+    [InlineData("Host=/run/postgresql.d", SslMode.Prefer)]
+    [InlineData("Host=database", SslMode.Prefer)]
+    public void a_remote_host_needs_a_valid_certificate_unless_a_mode_is_chosen(string connection, SslMode wanted) =>
+        Assert.Equal(
+            wanted,
+            PostgresDialect
+                .ReaderConnectionSettings(new() { PostgresConnectionString = connection, DataFolder = "/tmp" })
+                .SslMode
+        );
+
     /// <summary>Which it is on the machine itself, and which has no keepalives.</summary>
     [Theory]
     [InlineData("Host=/var/run/postgresql", false)]

@@ -54,6 +54,7 @@ public sealed class ChoosingPostgresPrograms : IDisposable
 
     [Theory]
     [InlineData("SSL Mode=VerifyFull", "trusts /.+")]
+    [InlineData("Host=db.example.org", "trusts /.+")]
     [InlineData("SSL Mode=VerifyCA;Root Certificate=/own.crt", "trusts /own.crt")]
     [InlineData("SSL Mode=Require", "trusts nobody")]
     public async Task pg_dump_gets_the_root_certificates_matching_the_connections_ssl_mode(
