@@ -49,7 +49,7 @@ public class RememberingEveryEvent
     {
         Skipping.Unless(Release.Current.IsWritten, "this version has no golden files yet");
 
-        var golden = (await Task.WhenAll(Release.All.Select(Events))).SelectMany(it => it).Select(it => it.Type);
+        var golden = (await Task.WhenAll(Release.All.Select(ReadJournal))).SelectMany(it => it).Select(it => it.Type);
 
         var missing = Known.Except(golden).Except(ofALaterDay).ToList();
 
@@ -116,18 +116,19 @@ public class RememberingEveryEvent
     /// <summary>Those in the journal of its data, and one of each type.</summary>
     private static async Task<List<(string Type, string Payload)>> Events(Release release)
     {
-        await using var data = GoldenData.Load(release);
         var samples = File.Exists(release.Events)
             ? JsonNode
                 .Parse(await File.ReadAllTextAsync(release.Events))!
                 .AsObject()
                 .Select(it => (it.Key, it.Value!.ToJsonString()))
             : [];
-        return
-        [
-            .. data.Rows("SELECT type, payload FROM journal ORDER BY position")
-                .Select(it => ((string)it[0], (string)it[1])),
-            .. samples,
-        ];
+        return [.. await ReadJournal(release), .. samples];
+    }
+
+    private static async Task<List<(string Type, string Payload)>> ReadJournal(Release release)
+    {
+        await using var data = GoldenData.Load(release);
+        var rows = data.Rows("SELECT type, payload FROM journal ORDER BY position");
+        return [.. rows.Select(it => ((string)it[0], (string)it[1]))];
     }
 }
