@@ -9,7 +9,7 @@ public sealed class LongestFirst : ITestCollectionOrderer
     /// <summary>Names of collections, and parts of the names of classes.</summary>
     private static readonly string[] inOrder =
     [
-        "RunningTheBenchmarks", "PublishingAcrossSilos", "KillingTheProcess",
+        "DebianMachine", "RunningTheBenchmarks", "PublishingAcrossSilos", "KillingTheProcess",
         "InABrowser", "the scripts", "releases", "gateway", "desk", "site", "sources", "receivers", "walking",
         "TellingByTheSchedule", "TellingSubscribers", "KeepingDeadlines",
         "SendingAnything", "RestoringWhatWasErased", "RestoringErasedTexts", ".Tests.Tour.", ".Tests.Faults.",
