@@ -6,6 +6,7 @@ using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Networks;
 using NetworkBackend.Web.Activities;
+using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.Pictures;
 using NetworkBackend.Web.Words;
 
@@ -243,13 +244,14 @@ internal sealed class CalendarEndpoints : IEndpoints
     private static CalendarEntry EntryForDay(Occurrence occurrence, CalendarEntry wholeEntry, SiteWords words)
     {
         var dateInId = occurrence.Id[occurrence.Activity!.Id.Value.Length..].TrimStart('-');
+        var destination = words.DescribeDestination(occurrence.Place);
         var entry = wholeEntry with
         {
             Uid = dateInId.Length == 0 ? wholeEntry.Uid : $"{dateInId}-{wholeEntry.Uid}",
             Starts = occurrence.Starts,
             Ends = occurrence.Ends,
             Modified = occurrence.Modified,
-            Place = words.DescribeDestination(occurrence.Place),
+            Place = occurrence.IsAddressOnContact ? $"{destination}. {words.AddressOnContact}" : destination,
             IsWholeDays = occurrence.Precision == TimePrecision.Days,
         };
         if (occurrence.Cause == OccurrenceCause.Postponed)

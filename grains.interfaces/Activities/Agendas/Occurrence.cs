@@ -180,6 +180,10 @@ public sealed partial record Occurrence(
     [Id(9)]
     public int? Distance { get; init; }
 
+    /// <summary>True for a date with seats whose address people get when they contact the centre.</summary>
+    [Id(10)]
+    public bool IsAddressOnContact { get; init; }
+
     /// <summary>True if it does not take place.</summary>
     public bool IsCancelled => State == OccurrenceState.Cancelled;
 

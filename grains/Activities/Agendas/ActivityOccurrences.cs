@@ -107,6 +107,24 @@ internal sealed class PlacedActivity
         }
     }
 
+    /// <summary>
+    /// True if it gives seats to a date of an offering, and does not say where in the town that is. An offering that is
+    /// paused, or for members, is not known here.
+    /// </summary>
+    public bool IsAddressOnContact
+    {
+        get
+        {
+            if (View.Profile.Offering is null || DisplayedPlace is not { House: null, Venue: { } line })
+            {
+                return false;
+            }
+
+            var isWithheld = LinkedOffering?.Facts.Place is { Town: not null, Address: null };
+            return isWithheld ? !CentrePremisesMatching.HasStreetBesidesRooms(line) : line == DisplayedPlace.Town;
+        }
+    }
+
     /// <summary>True if it is on a centre's premises, and its own line has that centre's address.</summary>
     public bool HasAddressOf(CentreWithHours? centre) =>
         centre is not null
@@ -211,6 +229,7 @@ internal static class ActivityOccurrences
             Offering = activity.LinkedOffering,
             Precision = activity.Precision,
             Day = day.Day,
+            IsAddressOnContact = activity.IsAddressOnContact,
             Modified = changes.Max() ?? view.Changed,
         };
         var ofOffering = activity.ReplacesOfferingDates

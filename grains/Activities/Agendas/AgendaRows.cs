@@ -77,6 +77,12 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         return LoadOfferings(RestrictToIds(Query, "o.id", ids), cancellation);
     }
 
+    /// <summary>The offerings that take a break, of any audience.</summary>
+    public Task<ImmutableArray<OfferingView>> LoadPausedOfferings(
+        IReadOnlyCollection<string>? ids,
+        CancellationToken cancellation
+    ) => LoadOfferings(RestrictToIds($"{Offerings} WHERE o.state = 'Paused'", "o.id", ids), cancellation);
+
     /// <summary>The offerings with dropped dates that have not passed, in any state.</summary>
     public async Task<ImmutableArray<PlacedOffering>> LoadOfferingsWithDroppedDates(
         DateTimeOffset now,

@@ -21,6 +21,16 @@ internal static partial class PlaceDigests
     public static bool Covers(this WatchedPlace place, string? line) =>
         !DigestsOfParts(line).Except($"{place.Venue} {place.Address}".Split(' ')).Any();
 
+    /// <summary>True if it has an address besides its town.</summary>
+    public static bool HasStreet(this WatchedPlace place) => place.Address.Split(' ').Length > 1;
+
+    /// <summary>True if a line has the street and number of the place, whatever else it says.</summary>
+    public static bool HasStreetOf(this WatchedPlace place, string? line)
+    {
+        var streets = (line ?? "").Split(',').Where(CentrePremisesMatching.HasStreetBesidesRooms);
+        return streets.SelectMany(DigestsOfParts).Intersect(place.Address.Split(' ')).Any();
+    }
+
     private static IEnumerable<string> DigestsOfParts(string? line)
     {
         var parts = (line ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);

@@ -88,9 +88,10 @@ internal sealed partial class VenueChangeRelayGrain(
         json.Length == 0 ? null : JournalJson.Read<WatchedFacts>(json);
 
     /// <summary>A paused or ended offering keeps its price, so that a rise is noticed when it returns.</summary>
-    private static string FactsWhenGone(PropagatedSnapshot last) =>
+    /// <param name="withheld">Its place if that has no address. Any other new place waits until it returns.</param>
+    private static string FactsWhenGone(PropagatedSnapshot last, WatchedPlace? withheld) =>
         last.ResourceType == WatchedRows.Offering && ParseFacts(last.FactsJson) is { } facts
-            ? JournalJson.Write(facts with { Times = WeeklyTimes.None })
+            ? JournalJson.Write(facts with { Times = WeeklyTimes.None, Place = withheld ?? facts.Place })
             : "";
 
     /// <summary>Identifies a change of address without keeping the old one, which staff may erase.</summary>
@@ -161,6 +162,7 @@ internal sealed partial class VenueChangeRelayGrain(
     {
         var stored = (await rows.LoadLastPropagated(resource, ids, cancellation)).ToDictionary(it => it.ResourceId);
         var current = await rows.LoadCurrentFacts(resource, ids, cancellation);
+        var withheld = await rows.LoadWithheldPlacesOfPaused(resource, ids, cancellation);
         var isComplete = true;
         List<PropagatedSnapshot> changed = [];
         foreach (var id in stored.Keys.Union(current.Keys))
@@ -171,7 +173,7 @@ internal sealed partial class VenueChangeRelayGrain(
                 // since.
                 var last = stored.GetValueOrDefault(id) ?? new(resource, id);
                 var completed = await PropagateChange(last, last.PendingFactsJson ?? last.FactsJson, cancellation);
-                var facts = current.GetValueOrDefault(id) ?? FactsWhenGone(completed);
+                var facts = current.GetValueOrDefault(id) ?? FactsWhenGone(completed, withheld.GetValueOrDefault(id));
                 var propagated = await PropagateChange(completed, facts, cancellation);
                 if (propagated != last)
                 {
@@ -257,14 +259,14 @@ internal sealed partial class VenueChangeRelayGrain(
             it.FactsJson == AddressChangeDigest(before, after?.Town, after?.Address)
         );
         WatchedChange change = new((after ?? before)!.Centre, offering, before, after, isCorrection);
-        var activities = await rows.FindAffectedActivities(change, cancellation);
-        if (offering is { } moved && !activities.IsEmpty && before?.Place != after?.Place)
+        if (offering is { } moved && before?.Place is { } earlierPlace && earlierPlace != after?.Place)
         {
             // Its grain also has the place if the offering was paused while the change was interrupted.
             var current = await GrainFactory.Offering(moved).Get(Caller.System, cancellation);
             change = change with { NewPlace = current.Value?.Facts.Place };
         }
 
+        var activities = await rows.FindAffectedActivities(change, cancellation);
         var offerings = await rows.FindAffectedOfferings(change, cancellation);
         if (activities.Length + offerings.Length > 0)
         {

@@ -100,6 +100,19 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         return all.ToDictionary(it => it.Value, it => JournalJson.Write(it.Facts));
     }
 
+    /// <summary>The places of the paused offerings that withhold their address, by id.</summary>
+    public async Task<Dictionary<string, WatchedPlace>> LoadWithheldPlacesOfPaused(
+        string resource,
+        string[]? ids,
+        CancellationToken cancellation
+    )
+    {
+        var paused = resource == Offering ? await agenda.LoadPausedOfferings(ids, cancellation) : [];
+        return paused
+            .Where(it => it.Facts.Place is { Town: not null, Address: null })
+            .ToDictionary(it => it.Id.Value, it => it.Facts.Place.ToWatchedPlace());
+    }
+
     /// <summary>The names of the centres or members that have changed since their name was last passed on.</summary>
     public Task<ImmutableArray<(PropagatedSnapshot Row, bool IsNew)>> LoadChangedNames(
         string resource,
@@ -121,7 +134,10 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     public Task Save(IEnumerable<PropagatedSnapshot> rows, CancellationToken cancellation) =>
         store.Write([.. rows.Select(UpsertStatement)], clock.Now(), cancellation);
 
-    /// <summary>The unfinished activities that a change may touch. Each decides for itself whether it does.</summary>
+    /// <summary>
+    /// The activities that a change may touch: the unfinished ones, or all if it withholds an address. Each decides for
+    /// itself whether it does.
+    /// </summary>
     public async Task<ImmutableArray<ActivityId>> FindAffectedActivities(
         WatchedChange change,
         CancellationToken cancellation
@@ -130,11 +146,12 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         var (kind, value) = change.Offering is { } offering
             ? ("any.offering", offering.Value)
             : ("any.party", change.Centre.Value);
+        var endsAfter = WithheldAddress.BeginsWith(change) ? DateTimeOffset.UnixEpoch : clock.Now();
         var coming = await readModel.Query(
             $"""
             SELECT DISTINCT a.id AS id FROM activity_label l JOIN activity_row a ON a.id = l.activity
             WHERE l.kind IN ({kind}, {ActivityRows.HouseLabel}) AND l.value = {value}
-              AND (COALESCE(a.ends, a.dated) > {clock.Now()} OR a.state = {ActivityState.Postponed.LowerCaseName()})
+              AND (COALESCE(a.ends, a.dated) > {endsAfter} OR a.state = {ActivityState.Postponed.LowerCaseName()})
             """,
             row => new ActivityId(row.Text("id")),
             cancellation

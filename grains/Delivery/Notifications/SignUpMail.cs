@@ -447,6 +447,19 @@ internal static class SignUpMail
         }
 
         var isExpected = !isHalted && type != Thanks && registration.State != RegistrationState.Cancelled;
+        if (
+            isExpected
+            && registration.Mode == AttendanceMode.Physical
+            && schedule.NextOrLastOccurrence.IsAddressOnContact
+        )
+        {
+            yield return say[
+                "Du får adressen når du tar kontakt.",
+                "Du får adressa når du tek kontakt.",
+                "Get in touch for the address."
+            ];
+        }
+
         foreach (var line in isExpected && time is not null ? schedule.ScheduleDetailLines(say) : [])
         {
             yield return line;

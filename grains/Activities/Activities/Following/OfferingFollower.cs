@@ -30,8 +30,7 @@ internal sealed class OfferingFollower(
 
     public ImmutableArray<ActivityEvent> Decide(Activity activity)
     {
-        var isLinked = change.Offering is not null && activity.Facts?.Profile.Offering == change.Offering;
-        if (!isLinked || !activity.IsPublic || !activity.OwnerAndAcceptedCentres.Contains(change.Centre))
+        if (!activity.GivesSeatsTo(change) || !activity.IsPublic)
         {
             return [];
         }
@@ -83,10 +82,7 @@ internal sealed class OfferingFollower(
     /// <summary>A cancelled or postponed activity follows too, because it may return.</summary>
     private ImmutableArray<ActivityEvent> FollowPlace(Activity activity)
     {
-        var isToCome =
-            activity.HaltState == ActivityHaltState.Postponed
-            || activity.Schedule.MeetingDays.Any(it => it.Starts > now);
-        if (!isToCome || FollowedPlace.Of(activity, Venues, change) is not { } place)
+        if (!activity.HasDayToCome(now) || FollowedPlace.Of(activity, Venues, change) is not { } place)
         {
             return [];
         }

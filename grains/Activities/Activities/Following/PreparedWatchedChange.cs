@@ -32,6 +32,11 @@ internal sealed record PreparedWatchedChange(
             IsDuringRestore = IsDuringRestore,
             Venues = Venues,
         };
-        return activity.OnVenueOrOfferingChanged(Change, Venues, now, follower).Storing(reason);
+        return activity
+            .OnVenueOrOfferingChanged(Change, Venues, now, follower)
+            .Then(events =>
+                ImmutableArray.Create<ActivityEvent>(WithheldAddress.HideIn(activity.With(events), Change, Venues, now))
+            )
+            .Storing(reason);
     }
 }

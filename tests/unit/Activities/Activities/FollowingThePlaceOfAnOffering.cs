@@ -56,6 +56,39 @@ public class FollowingThePlaceOfAnOffering
         Assert.Equal(follows ? "Parkgata 2, Hamar" : line, followed.Facts!.Profile.Place);
     }
 
+    [Theory]
+    [InlineData("Kafeen, Storgata 1, Hamar", "Hamar"), InlineData("Parkgata 2, Hamar", "Parkgata 2, Hamar")]
+    public void a_place_of_its_own_goes_only_if_it_has_the_withheld_street(string line, string expected)
+    {
+        var activity = WithSeat(line, Location.Elsewhere);
+
+        var followed = activity.After(Decide(activity, Move(library, library with { Venue = null, Address = null })));
+
+        Assert.Equal(expected, followed.Facts!.Profile.Place);
+    }
+
+    [Fact]
+    public void a_finished_course_loses_the_places_of_all_its_days_once_and_notifies_nobody()
+    {
+        var course = CourseOfTwoWeeks();
+        var moved = course.After(Decide(course, Move(library, park), Starts.AddDays(1)));
+        var change = Move(park, park with { Address = null });
+        PreparedWatchedChange withholding = new(
+            change,
+            VenueLookup.None,
+            new DroppedDays([], 0),
+            IsDuringRestore: false
+        );
+
+        var decision = withholding.Decide(moved, Starts.AddDays(30));
+
+        var hidden = moved.After(decision);
+        Assert.IsType<ActivityChanged>(Assert.Single(decision.Events));
+        Assert.Equal("Hamar", hidden.Facts!.Profile.Place);
+        Assert.All(hidden.CourseHistory!.Held, it => Assert.Null(it.Place));
+        Assert.Empty(withholding.Decide(hidden, Starts.AddDays(30)).Events);
+    }
+
     [Fact]
     public void a_date_that_staff_have_moved_into_the_house_stays() =>
         Assert.Empty(Decide(WithSeat(line: null, Location.At(Sagatun)), Move(library, park)).Events);

@@ -252,6 +252,16 @@ public class WritingMail
         Assert.DoesNotContain("kalenderadressen", Of(type).Text, StringComparison.Ordinal);
     }
 
+    [Theory, InlineData("Hamar", true), InlineData("Storgata 1, Hamar", false)]
+    public void a_date_without_an_address_says_how_to_get_it(string place, bool saysSo)
+    {
+        var profile = activity.Profile with { Offering = new("off-aaaaaaaa"), Place = place };
+
+        var (_, text) = Of("registration.signed_up", activity: activity with { Profile = profile });
+
+        Assert.Equal(saysSo, text.Contains("Du får adressen når du tar kontakt.", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void a_mail_about_a_change_begins_with_an_open_offer()
     {
