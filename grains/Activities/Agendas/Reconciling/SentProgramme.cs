@@ -33,6 +33,9 @@ internal sealed record SentProgramme(ProgrammeSender Sender)
     /// <summary>Its sessions by day; null for none. A day that staff have cancelled keeps the earlier ones.</summary>
     public ImmutableArray<DayDigest>? Sessions { get; init; }
 
+    /// <summary>The last time that it ended an offering from a later day; null if it has not.</summary>
+    public SentEnding? Ending { get; init; }
+
     /// <summary>What a sender has said; nothing if it is not among them.</summary>
     public static SentProgramme Of(ProgrammeSender sender, ImmutableArray<SentProgramme> all) =>
         all.FirstOrDefault(it => it.Sender == sender) ?? new(sender);
@@ -59,6 +62,13 @@ internal sealed record SentProgramme(ProgrammeSender Sender)
             Digests = [.. digests.Where(it => fields.Contains(it.Field)).UnionBy(Digests, it => it.Field)],
         };
 }
+
+/// <summary>An ending from a later day, which its sender can still correct.</summary>
+/// <param name="Day">The first day without the offering.</param>
+/// <param name="Times">The weekly times that it cut short.</param>
+/// <param name="From">Their first day; null for none.</param>
+/// <param name="Until">Their own last day; null for none.</param>
+internal sealed record SentEnding(DateOnly Day, ImmutableArray<WeeklyTime> Times, DateOnly? From, DateOnly? Until);
 
 /// <summary>The digest of a value that a sender has given a field.</summary>
 internal sealed record FieldDigest(ProgrammeField Field, string Digest);

@@ -143,9 +143,11 @@ internal sealed class OfferingReconciler(
         var before = prepared?.StoredFacts!.Times ?? WeeklyTimes.None;
         var after = prepared?.Facts.Times ?? WeeklyTimes.None;
         List<OfferingEvent> events = [];
-        if (!plan.Settled.IsEmpty)
+        var endsLater = plan.Applied.Contains(ProgrammeField.State) && EndsLater;
+        var ending = endsLater ? Schedule.ToEnding(offering.Facts!.Times) : _sent.Ending;
+        if (!plan.Settled.IsEmpty || ending?.Day != _sent.Ending?.Day)
         {
-            events.Add(new OfferingSent(Remember(plan, before, after)));
+            events.Add(new OfferingSent(Remember(plan, before, after) with { Ending = ending }));
         }
 
         if (isUnconfirmed != offering.IsUnconfirmed)

@@ -105,9 +105,15 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
             return null;
         }
 
-        var none = stored with { Times = [], Until = first.AddDays(-1) };
-        var ended = WeeklyChanges.ChangeFrom(stored, none, first);
+        var ended = EndBefore(WithoutSendersEnding(stored), first);
         return ended.Times.IsEmpty ? null : ended.WithOrphanedDatesDisabled(stored, Today);
+    }
+
+    /// <summary>What to remember about <see cref="EndLater"/>.</summary>
+    public SentEnding ToEnding(WeeklyTimes stored)
+    {
+        var unended = WithoutSendersEnding(stored);
+        return new(wanted.TimesFrom!.Value, unended.Times, unended.From, unended.Until);
     }
 
     public WeeklyTimes ApplyDates(WeeklyTimes stored)
@@ -143,6 +149,21 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
         var settled = ComingDates.Except(plan.WaitingDates);
         return withTimes with { Dates = [.. settled.Select(KeyOf)], OwnDates = [.. own.Where(IsComing)] };
     }
+
+    /// <summary>A sender can put off its own ending, but not a last day that anybody else has given.</summary>
+    private WeeklyTimes WithoutSendersEnding(WeeklyTimes stored)
+    {
+        if (sent.Ending is not { } ending)
+        {
+            return stored;
+        }
+
+        var unended = stored with { Times = ending.Times, From = ending.From, Until = ending.Until };
+        return WeeklyChanges.HaveSameDates(EndBefore(unended, ending.Day), stored, Today) ? unended : stored;
+    }
+
+    private static WeeklyTimes EndBefore(WeeklyTimes week, DateOnly day) =>
+        WeeklyChanges.ChangeFrom(week, week with { Times = [], Until = day.AddDays(-1) }, day);
 
     /// <summary>The wanted times with the stored period and rhythm, as far as the sender says nothing about them.</summary>
     private WeeklyTimes FillOmittedPeriod(WeeklyTimes stored)

@@ -203,6 +203,53 @@ public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLife
         Assert.Equal(["16 15 Middag", "17 12 Tur"], await _desk.Agenda(firstWeek: 2));
     }
 
+    [Theory]
+    [InlineData(null, new[] { "2 15 Middag", "9 15 Middag", "16 15 Middag" })]
+    [InlineData(9, new[] { "2 15 Middag", "9 15 Middag" })]
+    public async Task ending_a_group_again_from_a_later_day_extends_it_up_to_its_own_last_day(
+        int? lastDay,
+        string[] dinners
+    )
+    {
+        var until = lastDay is { } last ? $" til {Day(last)}" : "";
+        await _desk.PasteAndSave($"{Headings}Middag;onsdag 15-17{until}");
+
+        foreach (var day in new[] { 7, 14, 21 })
+        {
+            await _desk.Paste($"{Headings}Tur;torsdag 12-14");
+            if (day > 7)
+            {
+                await _desk.Editor.Press("Les på nytt", ("gjelder-fra", Day(day)));
+            }
+
+            _desk.Ticks("Middag")[0].IsChecked = true;
+            await _desk.Save(("gjelder-fra", Day(day)));
+        }
+
+        var agenda = await _desk.Agenda(weeks: 4);
+        Assert.Equal(dinners, agenda.Where(it => it.EndsWith("Middag", StringComparison.Ordinal)));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task a_later_last_day_in_its_row_extends_a_group(bool wasEndedByTick)
+    {
+        if (wasEndedByTick)
+        {
+            await _desk.Paste($"{Headings}Middag;fredag 15-17");
+            _desk.Ticks("Tur")[0].IsChecked = true;
+            await _desk.Save(("gjelder-fra", Day(7)));
+        }
+        else
+        {
+            await _desk.PasteAndSave($"{Headings}Tur;tirsdag 11-13 til {Day(1)}");
+        }
+
+        await _desk.PasteAndSave($"{Headings}Tur;tirsdag 11-13 til {Day(8)}");
+
+        var walks = (await _desk.Agenda(weeks: 3)).Where(it => it.EndsWith("Tur", StringComparison.Ordinal));
+        Assert.Equal(["1 11 Tur", "8 11 Tur"], walks);
+    }
+
     [Fact]
     public async Task an_ended_group_that_begins_after_the_chosen_day_leaves_the_site()
     {

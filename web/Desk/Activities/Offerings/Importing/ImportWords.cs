@@ -105,9 +105,9 @@ internal static class ImportWords
             "Radene har ulik pris eller ulik stad. Endringa gjeld alle dagane.",
             "The rows have different prices or locations. This change applies to every day."];
         public string HowToCorrectDay => words[
-            "Var datoen feil sist? Velg den riktige, og trykk på «Les på nytt».",
-            "Var datoen feil sist? Vel den rette, og trykk på «Les på nytt».",
-            "Was the date wrong last time? Choose the right one and press ‘Update preview’."];
+            "Var datoen feil sist? Velg den riktige, og trykk på «Les på nytt». Velg «Avslutt» igjen for grupper du avsluttet da.",
+            "Var datoen feil sist? Vel den rette, og trykk på «Les på nytt». Vel «Avslutt» igjen for grupper du avslutta då.",
+            "Was the date wrong last time? Choose the right one and press ‘Update preview’. Tick ‘End’ again for any groups you ended then."];
         public string SomeGroupsRunOut => words[
             "Noen grupper har en siste dag. Velg en dato etter den og trykk på «Les på nytt» hvis de skal fortsette.",
             "Nokre grupper har ein siste dag. Vel ein dato etter han og trykk på «Les på nytt» om dei skal halde fram.",
