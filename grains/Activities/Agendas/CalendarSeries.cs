@@ -62,19 +62,20 @@ internal static class CalendarSeries
     }
 
     /// <summary>
-    /// The days to write. For an offering without a first day they begin in the week of its last change, so that the
-    /// start of a series moves only when its sequence number grows. They never begin after that week, because an
+    /// The days to write. For an offering without a first day they begin on the day of its last change, so that the
+    /// start of a series moves only when its sequence number grows. They never begin after that day, because an
     /// activity can add a date before the offering's first day.
     /// </summary>
     private static Period PeriodToExport(OfferingView offering, DateOnly today)
     {
         var times = offering.Facts.Times;
         var changed = new[] { Oslo.DayOf(offering.Changed), today }.Min();
-        var week = changed.AddDays(-(int)changed.DayOfWeek);
+        var lastsIntoNextDay = times.Times.Any(it => it.TimeOfDay.EndsNextDay);
+        var latest = lastsIntoNextDay && changed > DateOnly.MinValue ? changed.AddDays(-1) : changed;
         var first = times
             .Exceptions.Where(it => !it.Times.IsEmpty)
             .Select(it => it.Date)
-            .Concat([week, times.From ?? week])
+            .Concat([latest, times.From ?? latest])
             .Min();
         return new(new[] { first, AgendaSelection.Earliest }.Max(), today.AddDays(DaysAhead));
     }

@@ -45,6 +45,23 @@ public class ShowingAnOffering
         Assert.Equal(series, CalendarSeries.BuildCalendar(new(view, null), [], now).Series.Length);
     }
 
+    [Theory, InlineData(2, 20, 28), InlineData(0, 20, 21), InlineData(1, 2, 21)]
+    public void a_calendar_begins_with_the_first_date_that_lasts_into_the_day_of_entry(
+        int daysAfterMonday,
+        int endHour,
+        int firstDay
+    )
+    {
+        var entered = now.AddDays(daysAfterMonday);
+        var times = group.Times with { Times = [group.Times.Times[0] with { Ends = new(endHour, 0) }] };
+        var facts = group with { Times = times };
+        OfferingView view = new(new(Id), 1, draft.Owner, OfferingState.Published, facts, entered, [], []);
+
+        var series = Assert.Single(CalendarSeries.BuildCalendar(new(view, null), [], entered).Series);
+
+        Assert.Equal(firstDay, series.Starts.Day);
+    }
+
     [Fact]
     public void a_draft_for_members_is_hidden_from_members() =>
         Assert.False(draftForMembers.IsVisibleTo(TestCaller.Editor(new("kbt")), isMember: true));
