@@ -61,6 +61,9 @@ internal static class OfferingApiRules
             longer takes place. Nor does a date that you added, if it falls outside the offering's new period (`from` to
             `until`). In both cases, the date's [exception](/docs/centres#putHours) is kept with `onClosedDays: false`,
             and applies again if the schedule later includes its day.
+
+            If you had cancelled that Tuesday, the Wednesday of its week is cancelled with the same reason, unless the
+            centre is closed on the Tuesday.
             """
         );
 

@@ -2,7 +2,7 @@ namespace NetworkBackend.Offerings;
 
 /// <summary>A coming date that an offering no longer has with other weekly times.</summary>
 /// <param name="Day">The day in Norway.</param>
-/// <param name="IsCancelled">True if it is cancelled. The date that replaces it takes place.</param>
+/// <param name="IsCancelled">True if it is cancelled, and no new date of its week takes that over.</param>
 /// <param name="Note">Its public line, which no other date gets; null for none.</param>
 [GenerateSerializer, Immutable, Alias("lost-date")]
 public sealed partial record LostDate(DateOnly Day, bool IsCancelled, string? Note)

@@ -36,7 +36,8 @@ internal static class PlannedChangePreview
         if (planned.Offering is not null)
         {
             var price = planned.Price is null ? before.Price : PriceComparison.KeepOnlyAmounts(planned.Price);
-            after = after with { Times = changed.WithOrphanedDatesDisabled(before.Times!, today), Price = price };
+            var moved = changed.WithCancellationsMoved(before.Times!, today);
+            after = after with { Times = moved.WithOrphanedDatesDisabled(before.Times!, today), Price = price };
         }
 
         if (planned.Profile is { } profile)

@@ -20,7 +20,9 @@ internal static class LostDates
             let schedule = before.ScheduleOn(day)
             where before.ListedTimesOn(schedule).Any(it => WeeklyDates.StartAndEndInstants(day, it.Time).Ends > now)
             where !after.ListedTimesOn(after.ScheduleOn(day)).Any() && !StaysInBreak(schedule, after)
-            select new LostDate(day, IsCancelled: schedule.Times.IsEmpty, stored.NoteOn(day)),
+            let losesCancellation = schedule.Times.IsEmpty
+                && !MovedCancellations.FindSuccessors(day, before, after).Any()
+            select new LostDate(day, losesCancellation, stored.NoteOn(day)),
         ];
     }
 

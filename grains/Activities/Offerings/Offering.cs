@@ -132,8 +132,8 @@ internal sealed partial record Offering
     }
 
     /// <summary>
-    /// Checks the networks and the place, and fills in what was omitted. It follows <see cref="OfferingRules"/>.
-    /// Both also refuse a repeated command, so they precede the decision.
+    /// Checks the networks and the place, fills in what was omitted, and moves cancellations to new weekdays. It follows
+    /// <see cref="OfferingRules"/>. Both also refuse a repeated command, so they precede the decision.
     /// </summary>
     public static Outcome<PreparedOffering> ValidateAndCompleteFacts(
         OfferingFacts facts,
@@ -155,7 +155,9 @@ internal sealed partial record Offering
         }
 
         var shownIn = facts.ShownIn ?? storedFacts?.ShownIn ?? [];
-        var placed = facts with { ShownIn = shownIn.IsEmpty ? null : shownIn, Place = place.Value };
+        var storedTimes = storedFacts?.Times ?? WeeklyTimes.None;
+        var times = facts.Times.WithCancellationsMoved(storedTimes, today, context.KeepsCancellationOn);
+        var placed = facts with { ShownIn = shownIn.IsEmpty ? null : shownIn, Place = place.Value, Times = times };
         var noted = placed with { Notes = facts.Notes.IsEmpty ? storedFacts?.Notes ?? [] : facts.Notes };
         var complete = OfferingFactsFields.All.KeepOmitted(noted, storedFacts).WithoutExpiredDates(today);
         return new PreparedOffering(complete, OfferingTexts.ReplaceWithHashes(complete), storedFacts);

@@ -95,7 +95,12 @@ internal sealed class OfferingLookup(
         }
 
         var centres = sent.VenueCentre is { } centre ? await agenda.LoadCentres([centre.Value], cancellation) : [];
-        return new(sent.StoredFacts, MayNameNetworks: true, centres.FirstOrDefault());
+        var owners = sent.MayMoveCancellations ? await agenda.LoadCentres([sent.Owner.Value], cancellation) : [];
+        return new(sent.StoredFacts, MayNameNetworks: true, centres.FirstOrDefault())
+        {
+            SendersDates = sent.SendersDates,
+            Centres = [.. owners, .. centres],
+        };
     }
 
     private async Task<bool> IsInMembersOnlyAudience(Offering offering, Caller by, CancellationToken cancellation) =>

@@ -40,7 +40,7 @@ internal static class ExternalProgrammeApiRules
             centre's closings still apply.
 
             `exceptions` are all the coming dates that you have cancelled or moved. One that you no longer list is as
-            usual again.
+            usual again. A cancellation by staff moves to the new weekday in its week.
 
             Send `town` with any `venue`, `address` or `location`. A new town removes a venue or an address that you omit.
             If the offering withholds its address, yours is not published unless you add `revealAddress: true`, and

@@ -127,7 +127,7 @@ internal sealed class OfferingReconciler(
 
         // Null would keep the stored networks, tags and day of the last check.
         var complete = facts with { ShownIn = facts.ShownIn ?? [], Tags = facts.Tags ?? [], Checked = null };
-        return new(offering.Owner, complete, stored);
+        return new(offering.Owner, complete, stored) { SendersDates = _sent.OwnDates };
     }
 
     /// <summary>A closed centre can neither publish a draft nor bring back what has ended.</summary>

@@ -145,7 +145,10 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
 
         var earlier = before.Exceptions.Select(KeyOf).ToArray();
         var later = after.Exceptions.Select(KeyOf).ToArray();
-        var own = sent.OwnDates.Except(earlier.Except(later)).Union(later.Except(earlier));
+
+        // A cancellation that has moved to a new weekday is new too, but belongs to staff.
+        var added = later.Except(earlier).Intersect(ComingDates.Select(KeyOf));
+        var own = sent.OwnDates.Except(earlier.Except(later)).Union(added);
         var settled = ComingDates.Except(plan.WaitingDates);
         return withTimes with { Dates = [.. settled.Select(KeyOf)], OwnDates = [.. own.Where(IsComing)] };
     }

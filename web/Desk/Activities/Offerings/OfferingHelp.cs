@@ -42,6 +42,10 @@ internal static class OfferingHelp
                     $"Der kan du òg skrive ein **{words.NoteOfDate}**, til dømes kvar de møtest. Vi slettar han to dagar etter.",
                     $"There you can also add a **{words.NoteOfDate}**, such as where to meet. We erase it two days later."],
                 words[
+                    "Flytter dere tilbudet til en annen ukedag, er de avlyste ukene fortsatt avlyst.",
+                    "Flyttar de tilbodet til ein annan vekedag, er dei avlyste vekene framleis avlyste.",
+                    "If you move the offering to another weekday, the cancelled weeks stay cancelled."],
+                words[
                     "En dato med påmelding blir flyttet og avlyst sammen med tilbudet, og de påmeldte skal få beskjed. Angrer du, kommer den tilbake.",
                     "Ein dato med påmelding blir flytta og avlyst saman med tilbodet, og dei påmelde skal få beskjed. Angrar du, kjem han tilbake.",
                     "A date with sign-up is moved or cancelled along with the offering, and its participants are notified. If you undo that, it returns."],

@@ -22,6 +22,8 @@ internal sealed class RandomProgramme(RunningGateway gateway, string centre, IPr
     /// <summary>The day is null for an event, which stays cancelled wherever its sender moves it.</summary>
     private readonly HashSet<(string Title, DateOnly? Day)> _cancelledByStaff = [];
 
+    private readonly Dictionary<string, DayOfWeek> _sentWeekdays = [];
+
     /// <summary>The title of each registration's event.</summary>
     private readonly Dictionary<string, string> _registrations = [];
 
@@ -49,6 +51,7 @@ internal sealed class RandomProgramme(RunningGateway gateway, string centre, IPr
     {
         var noticesBefore = await _records.CountNotices();
         await Send();
+        MoveCancellationsByStaff();
         var after = await _records.ReadAgenda(_firstDay, Days.Last());
         var shown = after.Select(it => $"{it.Title} {it.Day:O} {it.Hour}").Order();
         Assert.Equal($"{trial}: {string.Join(", ", ExpectedDates().Order())}", $"{trial}: {string.Join(", ", shown)}");
@@ -73,6 +76,26 @@ internal sealed class RandomProgramme(RunningGateway gateway, string centre, IPr
             [.. _groups.Where(it => !_dropped.Contains(it.Title))],
             [.. _events.Where(it => !_dropped.Contains(it.Title))]
         );
+
+    private void MoveCancellationsByStaff()
+    {
+        foreach (var planned in _groups.Where(it => !_dropped.Contains(it.Title)))
+        {
+            var formerWeekday = _sentWeekdays.GetValueOrDefault(planned.Title, planned.Day);
+            var successors =
+                from cancelled in _cancelledByStaff
+                where cancelled.Title == planned.Title && cancelled.Day!.Value.DayOfWeek == formerWeekday
+                let day = MondayOf(cancelled.Day!.Value).AddDays(DaysAfterMonday(planned.Day))
+                where PublicHolidays.On(day) is null && !planned.CancelledDates.Contains(day)
+                select (planned.Title, (DateOnly?)day);
+            _cancelledByStaff.UnionWith(successors.ToList());
+            _sentWeekdays[planned.Title] = planned.Day;
+        }
+    }
+
+    private static int DaysAfterMonday(DayOfWeek weekday) => ((int)weekday + 6) % 7;
+
+    private static DateOnly MondayOf(DateOnly day) => day.AddDays(-DaysAfterMonday(day.DayOfWeek));
 
     private IEnumerable<string> ExpectedDates()
     {
@@ -128,7 +151,10 @@ internal sealed class RandomProgramme(RunningGateway gateway, string centre, IPr
     {
         var staff = gateway.Operator;
         var byKind = agenda.ToLookup(it => it.Id.StartsWith("act-", StringComparison.Ordinal));
-        foreach (var date in byKind[false].Where(_ => _chance.Next(8) == 0))
+
+        // In this week, the hour of the run would decide whether a cancellation can move.
+        var ofLaterWeeks = byKind[false].Where(it => MondayOf(it.Day) > ProgrammeRecords.Today);
+        foreach (var date in ofLaterWeeks.Where(_ => _chance.Next(8) == 0))
         {
             await staff
                 .Put($"/v1/offerings/{date.Id}/dates/{date.Day:O}", new { times = Array.Empty<object>() })

@@ -79,6 +79,18 @@ public sealed class FollowingACalendar(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task a_cancellation_by_staff_moves_to_the_new_weekday()
+    {
+        await _desk.FollowAll(Walk.Weekly());
+        var date = $"/v1/offerings/{await _desk.FindItem("Turgruppe")}/dates/{Monday.AddDays(7):O}";
+        await gateway.Operator.Put(date, new { reason = "Ferie" }).IsStatus(200);
+
+        await _desk.Change(new CalendarEventLines("walk", "Turgruppe", Monday.AddDays(2), 11).Weekly());
+
+        Assert.Equal(["Turgruppe 2 11 on", "Turgruppe 9 11 cancelled", "Turgruppe 16 11 on"], await _desk.ReadAgenda());
+    }
+
+    [Fact]
     public async Task a_missing_entry_cancels_nothing_and_asks_visitors_to_ring_until_it_returns()
     {
         string[] events = [Walk.Weekly(until: Monday), Quiz];

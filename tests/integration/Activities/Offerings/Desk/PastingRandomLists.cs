@@ -20,7 +20,7 @@ public class PastingRandomLists(RunningGateway gateway)
 
     /// <summary>What the site should have of each group in each week.</summary>
     private readonly Dictionary<(string Title, int Week), Slot> _expected = [];
-    private readonly HashSet<(string Title, int Day)> _cancelled = [];
+    private readonly HashSet<(string Title, int Week)> _cancelled = [];
     private readonly Dictionary<string, int> _expectedNotices = [];
     private int _seminarHour = 12;
     private int _groupsMade;
@@ -127,7 +127,7 @@ public class PastingRandomLists(RunningGateway gateway)
         var day = (7 * week) + _expected[(title, week)].Day;
         var path = $"{await desk.GroupPath(title)}/dates/{Day(day)}";
         await gateway.Operator.Put(path, new { reason = "Sykdom" }, IfMatch.Any).IsStatus(200);
-        _cancelled.Add((title, day));
+        _cancelled.Add((title, week));
     }
 
     /// <summary>Each event of a group raises its version, and the seminar's are in the audit log.</summary>
@@ -161,7 +161,7 @@ public class PastingRandomLists(RunningGateway gateway)
         var dates =
             from entry in _expected
             let day = (7 * entry.Key.Week) + entry.Value.Day
-            where !_cancelled.Contains((entry.Key.Title, day))
+            where !_cancelled.Contains(entry.Key)
             select $"{day} {entry.Value.Hour} {entry.Key.Title}";
         return dates.Append($"{SeminarDay} {_seminarHour} Fagdag");
     }

@@ -141,7 +141,9 @@ public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLife
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task a_new_weekday_names_the_cancellation_and_the_note_that_stay_behind(bool isFromList)
+    public async Task a_new_weekday_names_the_note_that_stays_behind_and_not_the_cancellation_that_moves(
+        bool isFromList
+    )
     {
         var path = await _desk.GroupPath("Tur");
         await gateway.Operator.Put($"{path}/dates/{Day(8)}", new { times = Array.Empty<object>() }).IsStatus(200);
@@ -157,10 +159,7 @@ public sealed class UpdatingGroupsFromAList(RunningGateway gateway) : IAsyncLife
             await _desk.Editor.Press("Lagre", ("dag-0", "torsdag"));
         }
 
-        Assert.Matches(
-            $@"nye dagene: {Monday.AddDays(8).Day}\.[^:]+: Avlyst; [^:]+: «Ta med niste»",
-            _desk.Editor.Text
-        );
+        Assert.Matches($@"nye dagene: {Monday.AddDays(15).Day}\.[^:]+: «Ta med niste»", _desk.Editor.Text);
     }
 
     [Fact]
