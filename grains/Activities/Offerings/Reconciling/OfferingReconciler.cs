@@ -127,7 +127,7 @@ internal sealed class OfferingReconciler(
 
         // Null would keep the stored networks, tags and day of the last check.
         var complete = facts with { ShownIn = facts.ShownIn ?? [], Tags = facts.Tags ?? [], Checked = null };
-        return new(offering.Owner, complete, stored);
+        return new(offering.Owner, complete, stored) { SendersDates = _sent.OwnDates };
     }
 
     /// <summary>A closed centre can neither publish a draft nor bring back what has ended.</summary>
@@ -143,9 +143,11 @@ internal sealed class OfferingReconciler(
         var before = prepared?.StoredFacts!.Times ?? WeeklyTimes.None;
         var after = prepared?.Facts.Times ?? WeeklyTimes.None;
         List<OfferingEvent> events = [];
-        if (!plan.Settled.IsEmpty)
+        var endsLater = plan.Applied.Contains(ProgrammeField.State) && EndsLater;
+        var ending = endsLater ? Schedule.ToEnding(offering.Facts!.Times) : _sent.Ending;
+        if (!plan.Settled.IsEmpty || ending?.Day != _sent.Ending?.Day)
         {
-            events.Add(new OfferingSent(Remember(plan, before, after)));
+            events.Add(new OfferingSent(Remember(plan, before, after) with { Ending = ending }));
         }
 
         if (isUnconfirmed != offering.IsUnconfirmed)
