@@ -32,10 +32,11 @@ internal static class ExternalUpdateOperations
         | You send a new post. | It is published with its `originalDate`, among the news of that time. With `publish: false`, staff get a draft. | `created` |
         | You send it again. | Nothing happens, also with another key. | `unchanged` |
         | You send it with changes. | It is corrected. [Consent](/docs/manual/api/updates#consent) works as for any update. | `changed` |
+        | The same, but it is published or scheduled, and you send `publish: false`. | It keeps its content. If you removed words or a picture, it is `withdrawn` until staff have compared the two, or you send it without that. | `ignored` |
         | You delete it, and send it later. | It is withdrawn, and then returns with the same id and date. | `changed` |
         | The same, but it was published and you send `publish: false`. | It stays withdrawn until you send it without that. | `ignored` |
         | A source or the WordPress import has brought it. | You take that update over, and it keeps its id, date, files, gallery, tags, topics and networks. | `changed` |
-        | The same, but it is published and you send `publish: false`. | It stays as it is. You can delete it. | `ignored` |
+        | The same, but it is published and you send `publish: false`. | It keeps its content. You can delete it. | `ignored` |
         | Staff change its tags, topics or networks. | Those that they added stay, and those that they removed stay away. Your corrections still arrive. | `changed` |
         | Staff edit anything else, or withdraw or erase it. | It is `locked`, and no longer follows your website. You can still delete it, and it then stays withdrawn. | `ignored` |
         | You remove words or a picture that a `locked` update still shows. | It is `withdrawn` until staff have compared the two. | `ignored` |
@@ -50,8 +51,7 @@ internal static class ExternalUpdateOperations
         stored again. An `externalId` that is such an address is erased too, unless the update still shows all its words.
         It still works, but is listed only with `erased=true`.
 
-        With `"publish": false`, your own published post is still corrected at once. If you send it under a new id, the
-        draft is `ignored`.
+        If you send your published post under a new id with `"publish": false`, the draft is `ignored`.
 
         A `PUT` removes what you sent before and now omit. Your request decides the main picture, so an imported one is
         removed even if you send none. The first picture of an imported gallery then takes its place.

@@ -11,7 +11,7 @@ internal sealed record ExternalUpdateRequest : UpdateContentRequest
     public required ImmutableArray<TextRecord> Texts { get; init; }
 
     /// <summary>
-    /// False to leave a new update as a draft, for staff to publish. Default: true. It never withdraws anything.
+    /// False to publish nothing: a new update is a draft, and a published one is not changed. Default: true.
     /// </summary>
     public bool? Publish { get; init; }
 

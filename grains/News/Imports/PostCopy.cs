@@ -71,7 +71,7 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
             IsMirroredUnderOtherId(post.Update) && History.IsPublishedOrScheduled && TextWrittenBy == PostWriter.Mirror;
         if (isPublishedByOtherId && !isPublished)
         {
-            // With the id, the next draft would count as a correction.
+            // With the id, the draft could hide the published post, and its deletion would withdraw it.
             return true;
         }
 

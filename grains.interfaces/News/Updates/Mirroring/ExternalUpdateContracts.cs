@@ -38,7 +38,7 @@ public enum MirrorResult
     /// <summary>It was the same already.</summary>
     Unchanged,
 
-    /// <summary>Nothing changed, because the update is locked or the post has a text that was erased.</summary>
+    /// <summary>It was not taken: the update is locked, or the post has an erased text or is a published one's draft.</summary>
     Ignored,
 }
 

@@ -94,10 +94,6 @@ internal sealed record PostHistory
         TextWrittenBy == PostWriter.Mirror
         || ((IsDraftInvitingOrPublished || IsDeletedAtSource) && !IsEditedByStaff && !HasErasures);
 
-    /// <summary>A mirror may leave all publishing to staff, and its corrections must still arrive.</summary>
-    public bool AcceptsChangesFromDraftPost =>
-        !IsPublishedOrScheduled || (IsDraftInvitingOrPublished && TextWrittenBy == PostWriter.Mirror);
-
     /// <param name="events">All events of an update, oldest first, with the ids of their commands.</param>
     public static PostHistory FromEvents(IReadOnlyList<(string Command, UpdateEvent Change)> events)
     {
@@ -122,19 +118,25 @@ internal sealed record PostHistory
         };
     }
 
-    /// <summary>
-    /// True if staff have the last word, the post has an erased text, or it is a draft that must wait.
-    /// </summary>
-    public bool IgnoresMirroredPost(ExternalPost post)
+    /// <summary>True if staff have the last word, or the post has an erased text.</summary>
+    public bool IgnoresMirroredPost(ExternalPost post) =>
+        Update.ShouldIgnoreMirroredPost(post) || !CanBeOverwrittenByMirror;
+
+    /// <summary>True if the post is a draft, whose changes would become public without anybody publishing them.</summary>
+    public bool HoldsBack(ExternalPost post) => !post.Draft.Publish && IsPublishedOrScheduled;
+
+    /// <summary>True if nothing else takes out of the update what an ignored post has lost.</summary>
+    public bool MustBeComparedWith(ExternalPost post)
     {
-        var isHeldBack = !post.Draft.Publish && !AcceptsChangesFromDraftPost;
-        return Update.ShouldIgnoreMirroredPost(post) || !CanBeOverwrittenByMirror || isHeldBack;
+        var isOnlyHeldBack = HoldsBack(post) && !IgnoresMirroredPost(post);
+        return HasStoppedFollowing || (isOnlyHeldBack && TextWrittenBy != PostWriter.Source);
     }
 
     /// <summary>True if something has happened since that could change what a writer may do.</summary>
     public bool IsOutdatedBy(Update current) =>
         current.WriteCount != Update.WriteCount
         || current.State != Update.State
+        || current.PublishAt != Update.PublishAt
         || current.Redactions.Length != Update.Redactions.Length
         || current.IsLinkErased != Update.IsLinkErased
         || current.IsLockedAgainstMirroring != Update.IsLockedAgainstMirroring;

@@ -25,9 +25,9 @@ internal sealed partial record Update
     public bool IsLockedAgainstMirroring =>
         Mirror is not { IsTakenOver: false } || UnredactedTexts.Length < Hashes.Texts.Length;
 
-    /// <summary>True while its program can reinstate it.</summary>
+    /// <summary>True from its program's deletion until that program reinstates it.</summary>
     [JsonIgnore]
-    public bool IsWithdrawnAtSource => State == UpdateState.Withdrawn && !IsLockedAgainstMirroring;
+    public bool IsWithdrawnAtSource => State == UpdateState.Withdrawn && !IsLockedAgainstMirroring && !AwaitsComparison;
 
     [JsonIgnore]
     public bool IsPermanentlyWithdrawn => State == UpdateState.Withdrawn && IsLockedAgainstMirroring && !MayReturn;

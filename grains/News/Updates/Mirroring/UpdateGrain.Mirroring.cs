@@ -105,7 +105,11 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
     }
 
     public Task HideIfCutInWordPressExport(UpdateContent post, bool knowsPictures, CancellationToken cancellation) =>
-        CompareWithOriginal(new ReadOriginal(PostWriter.Export, post) { KnowsPictures = knowsPictures }, cancellation);
+        CompareWithOriginal(
+            new ReadOriginal(PostWriter.Export, post) { KnowsPictures = knowsPictures },
+            isNeeded: it => it.HasStoppedFollowing,
+            cancellation
+        );
 
     public async Task<bool> WithdrawPrivatePost(CancellationToken cancellation)
     {
@@ -187,7 +191,11 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
     private Command CommandOfOwner(string operation) =>
         new(Committed.SystemEditor, $"{Id}:{operation}:{Guid.CreateVersion7()}", Fingerprint: "");
 
-    private async Task CompareWithOriginal(ReadOriginal original, CancellationToken cancellation)
+    private async Task CompareWithOriginal(
+        ReadOriginal original,
+        Func<PostHistory, bool> isNeeded,
+        CancellationToken cancellation
+    )
     {
         await Execute(
             CommandOfOwner("compare"),
@@ -200,7 +208,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         async Task<Decision<UpdateEvent>> PlanComparison(Update before, ImmutableArray<UpdateEvent> events)
         {
             var postHistory = await lookup.LoadPostHistory(Id, cancellation);
-            return postHistory.HasStoppedFollowing
+            return isNeeded(postHistory)
                 ? await originals.PlanComparison(postHistory, before, original, cancellation)
                 : Decision.AlreadySo;
         }
@@ -261,6 +269,11 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         }
 
         var change = postHistory.Update.ChangeNeededToMatchPost(post);
+        if (postHistory.HoldsBack(post) && !await ChangesNothing(command.By, change, postHistory, cancellation))
+        {
+            return await CompareIgnoredPost(command.By, post, cancellation);
+        }
+
         var (revised, isOutdated) = await TryReviseFromPost(
             command,
             change,
@@ -270,6 +283,20 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         );
         var result = revised.Value?.Version > version ? MirrorResult.Changed : MirrorResult.Unchanged;
         return isOutdated ? null : revised.Select(it => new ExternalUpdate(it, IsLocked: false, result));
+    }
+
+    /// <summary>A dry run of a mirror's change.</summary>
+    private async Task<bool> ChangesNothing(
+        Caller by,
+        UpdateChange change,
+        PostHistory postHistory,
+        CancellationToken cancellation
+    )
+    {
+        var post = await LoadPostRevision(change, postHistory, PostWriter.Mirror, cancellation);
+        var revision = await PrepareRevision(by, change, post, cancellation);
+        var viewer = await LoadViewer(by, cancellation);
+        return revision.Decide(postHistory.Update, viewer, Clock.Now()) is { Refusal: null, Events.IsEmpty: true };
     }
 
     /// <summary>
@@ -282,7 +309,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
     )
     {
         ReadOriginal original = new(PostWriter.Mirror, post.Draft.Content) { KnowsPictures = post.Conflicting is null };
-        await CompareWithOriginal(original, cancellation);
+        await CompareWithOriginal(original, isNeeded: it => it.MustBeComparedWith(post), cancellation);
 
         var current = await Read(cancellation);
         if (current.State.CheckCanMirror(by) is { } refusal)
@@ -302,16 +329,22 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         CancellationToken cancellation
     )
     {
+        var post = await LoadPostRevision(change, postHistory, writer, cancellation);
+        return await TryRevise(command, change, post, cancellation);
+    }
+
+    private async Task<PostRevision> LoadPostRevision(
+        UpdateChange change,
+        PostHistory postHistory,
+        PostWriter writer,
+        CancellationToken cancellation
+    )
+    {
         // A file that was deleted, or of which another version is sent, cannot be kept.
         var storedContent = await history.CurrentContent(cancellation);
         var files = await lookup.FindFiles(postHistory.Update.Owner, postHistory.Update.Hashes.AllFiles, cancellation);
         var sentFiles = await lookup.FindFiles(postHistory.Update.Owner, change.Files ?? [], cancellation);
         files = files.RemoveAll(file => sentFiles.Any(it => it.Address == file.Address && it.Id != file.Id));
-        return await TryRevise(
-            command,
-            change,
-            new PostRevision(postHistory, storedContent with { Files = files }, writer),
-            cancellation
-        );
+        return new(postHistory, storedContent with { Files = files }, writer);
     }
 }

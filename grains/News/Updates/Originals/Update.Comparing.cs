@@ -3,7 +3,7 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>An update that staff have edited is hidden when its original loses something that it still shows.</summary>
+/// <summary>An update that does not take its original's changes is hidden when that loses something that it shows.</summary>
 /// <remarks>
 /// <para>Words usually leave a website because somebody has asked for that. Hiding is a withdrawal that staff can undo,
 /// so it reaches everything that a withdrawal reaches.</para>

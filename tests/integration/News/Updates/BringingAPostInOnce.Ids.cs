@@ -7,14 +7,39 @@ public sealed partial class BringingAPostInOnce
     private const string WordsInHtml = "<p>Vi går <b>tur</b> &amp; koker kaffe.</p>";
 
     [Fact]
-    public async Task a_resend_as_draft_corrects_a_mirrored_post_that_staff_published()
+    public async Task a_draft_adds_nothing_to_a_published_post()
     {
         var id = (await SendAs("1", publish: false)).Text("id");
         await Editor.Post($"/v1/updates/{id}/publish", new { }, IfMatch.Any).IsStatus(200);
 
-        await SendAs("1", title: "Rettet", publish: false);
+        Assert.Equal("unchanged", (await SendAs("1", publish: false)).Text("result"));
+        Assert.Equal("ignored", (await SendAs("1", title: "Tur med Torunn", publish: false)).Text("result"));
 
-        await AssertListed("Rettet");
+        await AssertListed("Tur");
+    }
+
+    [Fact]
+    public async Task a_draft_adds_nothing_to_a_scheduled_post()
+    {
+        var path = $"/v1/updates/{(await SendAs("1", publish: false)).Text("id")}";
+        await Editor.Put($"{path}/schedule", new { publishAt = TestClock.Now.AddDays(9) }, IfMatch.Any).IsStatus(200);
+
+        await SendAs("1", "Torunn kom. " + Words, publish: false);
+
+        Assert.Equal(Words, Body(await Editor.Get(path)));
+    }
+
+    [Fact]
+    public async Task a_draft_without_a_published_name_hides_the_post_until_it_is_sent_for_publication()
+    {
+        var path = $"/v1/updates/{(await SendAs("1", title: "Tur med Torunn")).Text("id")}";
+
+        await SendAs("1", title: "Tur med en gjest", publish: false);
+
+        await AssertListed();
+        Assert.True((await Editor.Get(path)).Json.TryGetProperty("changedOriginal", out _));
+        await SendAs("1", title: "Tur med en gjest");
+        await AssertListed("Tur med en gjest");
     }
 
     [Theory, InlineData("1"), InlineData("ny")]
