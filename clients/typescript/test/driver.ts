@@ -120,7 +120,7 @@ const withBlobs = (name: string, value: string) =>
 
 switch (command) {
   case "mirror":
-    await mirror(client, first, JSON.parse(rest[1] ?? "", withBlobs));
+    await mirror(client, first, JSON.parse(rest[1] ?? "", withBlobs), Number(rest[2]));
     break;
   case "call-as-leader":
     await Promise.all([erasure(), responses(), networks(), offers(first)]);

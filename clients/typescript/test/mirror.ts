@@ -4,21 +4,24 @@ import type { NetworkClient } from "../src/index.js";
 type Image = { url: string; alt: string; content: Blob };
 export type Post = { id: string; title: string; body: string; url: string; date: string; image?: Image };
 
-export async function mirror(client: NetworkClient, owner: string, posts: Post[]) {
+export async function mirror(client: NetworkClient, owner: string, posts: Post[], total: number) {
   // An empty list is more often a fault in your website than a website without posts.
   if (posts.length === 0) throw new Error("There is nothing to send, so nothing was withdrawn.");
 
+  // A post that a partial list lacks has not been deleted.
+  const count = new Set(posts.map((post) => post.id)).size;
+  const isComplete = count === total;
+  const failures = isComplete ? [] : [`The list has ${count} of ${total} posts, so nothing was withdrawn.`];
   const sentUpdates = new Set<string>();
-  const failures: string[] = [];
   const report = (id: string) => (error: unknown) => failures.push(`Post ${id}: ${error}`);
 
   // Deletions come first, because somebody may have asked for them.
-  await deleteMissing({ locked: false });
+  if (isComplete) await deleteMissing({ locked: false });
   for (const post of posts) {
     await send(post).catch(report(post.id));
   }
   // What staff have edited cannot return, so it waits in case it has only got a new id.
-  await deleteMissing({ locked: true });
+  if (isComplete) await deleteMissing({ locked: true });
   if (failures.length > 0) throw new Error(failures.join("\n"));
 
   // A post whose id is erased is known only by its update, so every post must have been sent first.

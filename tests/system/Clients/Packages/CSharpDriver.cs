@@ -40,7 +40,8 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
         await CallLists(openActivity);
     }
 
-    public Task Mirror(string owner, Post[] posts) => NightlyMirror.Mirror(_client, owner, posts);
+    public Task Mirror(string owner, Post[] posts, int? total = null) =>
+        NightlyMirror.Mirror(_client, owner, posts, total ?? posts.Length);
 
     public async Task CallAsLeader(string activityWithOneSeat)
     {

@@ -104,6 +104,21 @@ public class ConnectingAWebsite(Sandbox sandbox)
         await driver(key).Mirror(owner, [moved[1], named]);
         Assert.Single(await client.ExternalUpdates.ListErasedAsync(owner).ToListAsync());
         Assert.Equal(["Sak 7", "Sak 2"], await Titles());
+
+        // The website gives one page of two, or the same page twice.
+        Post[][] partialLists =
+        [
+            [moved[1]],
+            [named],
+            [named, named],
+        ];
+        foreach (var list in partialLists)
+        {
+            var error = await Assert.ThrowsAnyAsync<Exception>(() => driver(key).Mirror(owner, list, total: 2));
+            Assert.Contains("1 of 2 posts", error.Message, StringComparison.Ordinal);
+            Assert.Equal(["Sak 7", "Sak 2"], await Titles());
+        }
+
         await driver(key).Mirror(owner, [moved[1]]);
         Assert.Equal(["Sak 2"], await Titles());
 

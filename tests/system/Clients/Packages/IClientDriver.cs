@@ -8,7 +8,8 @@ internal interface IClientDriver
 
     Task Sync(string folder);
 
-    Task Mirror(string owner, Post[] posts);
+    /// <summary>Without a total, the list is complete.</summary>
+    Task Mirror(string owner, Post[] posts, int? total = null);
 
     /// <summary>
     /// Makes the calls for files, erasure, responses, networks, offered seats and keys, with a leader's key.

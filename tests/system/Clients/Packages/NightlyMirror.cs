@@ -9,7 +9,7 @@ internal sealed record Post(string Id, string Title, string Body, string Url, Da
 /// <summary>The mirror of clients/dotnet/README.md.</summary>
 internal static class NightlyMirror
 {
-    public static async Task Mirror(NetworkClient client, string owner, Post[] posts)
+    public static async Task Mirror(NetworkClient client, string owner, Post[] posts, int total)
     {
         // An empty list is more often a fault in your website than a website without posts.
         if (posts.Length == 0)
@@ -17,8 +17,11 @@ internal static class NightlyMirror
             throw new InvalidOperationException("There is nothing to send, so nothing was withdrawn.");
         }
 
+        // A post that a partial list lacks has not been deleted.
+        var count = posts.DistinctBy(it => it.Id).Count();
+        var isComplete = count == total;
+        List<string> failures = isComplete ? [] : [$"The list has {count} of {total} posts, so nothing was withdrawn."];
         HashSet<string> sentUpdates = [];
-        List<string> failures = [];
 
         // Deletions come first, because somebody may have asked for them.
         await DeleteMissing(locked: false);
@@ -45,6 +48,11 @@ internal static class NightlyMirror
 
         async Task DeleteMissing(bool locked)
         {
+            if (!isComplete)
+            {
+                return;
+            }
+
             var sent = await client.ExternalUpdates.ListAsync(owner).Where(it => it.Locked == locked).ToListAsync();
             foreach (var id in sent.Select(it => it.ExternalId).Except(posts.Select(it => it.Id)))
             {

@@ -16,8 +16,8 @@ internal sealed class TypeScriptDriver(Uri server, string key) : IClientDriver
 
     public Task Sync(string folder) => Run("sync", folder);
 
-    public Task Mirror(string owner, Post[] posts) =>
-        Run("mirror", owner, JsonSerializer.Serialize(posts, JsonSerializerOptions.Web));
+    public Task Mirror(string owner, Post[] posts, int? total = null) =>
+        Run("mirror", owner, JsonSerializer.Serialize(posts, JsonSerializerOptions.Web), $"{total ?? posts.Length}");
 
     public Task CallAsLeader(string activityWithOneSeat) => Run("call-as-leader", activityWithOneSeat);
 
