@@ -51,6 +51,9 @@ internal static class ExternalUpdateOperations
         stored again. An `externalId` that is such an address is erased too, unless the update still shows all its words.
         It still works, but is listed only with `erased=true`.
 
+        A post without `originalUrl` is [checked for personal data](/docs/manual/api/updates#personal-data) like other
+        news. One with it is not, so send only what is public at that address.
+
         If you send your published post under a new id with `"publish": false`, the draft is `ignored`.
 
         A `PUT` removes what you sent before and now omit. Your request decides the main picture, so an imported one is

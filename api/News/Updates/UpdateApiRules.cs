@@ -23,6 +23,23 @@ internal static class UpdateApiRules
             """
         );
 
+    public static ApiRule CheckingForPersonalData =>
+        new(
+            [
+                UpdateOperations.DraftUpdate,
+                UpdateOperations.ReviseUpdate,
+                UpdateOperations.PutUpdateText,
+                UpdateOperations.PublishUpdate,
+                UpdateOperations.ScheduleUpdate,
+            ],
+            """
+            **Personal data.** A request that would publish or schedule
+            [possible personal data](/docs/manual/privacy#the-check-before-publishing) returns `409 update.findings_open`,
+            and saves nothing. Remove the passage, or save a draft that a person publishes at the desk. Passages that the
+            published update already has do not count.
+            """
+        );
+
     public static ApiRule MediaAndMaterials =>
         new(
             [UpdateOperations.DraftUpdate],

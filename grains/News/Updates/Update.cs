@@ -139,6 +139,10 @@ internal sealed partial record Update
     [JsonIgnore]
     private bool IsPublishedOrScheduled => IsPublishedOrHidden || PublishAt is not null;
 
+    /// <summary>True if somebody has released its content, also if it was withdrawn later.</summary>
+    [JsonIgnore]
+    public bool WasPublishedOrIsScheduled => Published is not null || PublishAt is not null;
+
     /// <summary>True if only members of its networks can read it.</summary>
     [JsonIgnore]
     public bool IsForMembers => Hashes.Audience == Audience.Members;

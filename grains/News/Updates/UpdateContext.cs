@@ -29,6 +29,9 @@ internal sealed record UpdateContext(
     /// <summary>The texts that a new draft names by hash. Some are salted, so a decision cannot make them.</summary>
     public ImmutableArray<StoredText> DraftTexts { get; init; } = [];
 
+    /// <summary>True if a new update is published or scheduled with passages that a person must review.</summary>
+    public bool PublishesFindings { get; init; }
+
     /// <summary>True if the owner is a member organisation.</summary>
     public bool IsOwnedByMember { get; init; }
 

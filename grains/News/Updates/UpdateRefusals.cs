@@ -37,6 +37,10 @@ internal static class UpdateRefusals
         RefusalKind.Forbidden, "update.publish_out_of_scope",
         "This publishes an update, or changes a text that is published or scheduled, and the key's scopes do not include `updates.publish`. "
         + "Leave `publish` out to save a draft, or use a key with that scope.");
+    public static Refusal FindingsOpen { get; } = new(
+        RefusalKind.Conflict, "update.findings_open",
+        "This would publish passages that may be personal data, so nothing was saved. Remove them, or let a person approve them at the desk: "
+        + "there she can publish a draft, or make the change.");
     public static Refusal NotYourCentre { get; } = new(
         RefusalKind.Forbidden, "consent.not_your_centre", "Only the invited centre can respond. Use a key of that centre.");
     public static Refusal NotInvited { get; } = new(

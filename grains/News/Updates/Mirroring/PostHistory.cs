@@ -81,7 +81,7 @@ internal sealed record PostHistory
         };
 
     /// <summary>True if it has been published, or is scheduled.</summary>
-    public bool IsPublishedOrScheduled => Update.Published is not null || Update.PublishAt is not null;
+    public bool IsPublishedOrScheduled => Update.WasPublishedOrIsScheduled;
 
     public bool IsDraftInvitingOrPublished =>
         Update.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published;

@@ -18,13 +18,13 @@ internal sealed partial class UpdateGrain : IUpdatePublishing
             cancellation
         );
         context = context with { ClosedCentres = await FindClosedOwner(command.By, cancellation) };
-        return await Execute(command, (it, viewer) => it.Publish(viewer, context, Clock.Now()), cancellation);
+        return await ReleaseDraft(command, (it, viewer) => it.Publish(viewer, context, Clock.Now()), cancellation);
     }
 
     public async Task<Outcome<UpdateView>> Schedule(Command command, Moment at, CancellationToken cancellation)
     {
         var context = UpdateContext.None with { ClosedCentres = await FindClosedOwner(command.By, cancellation) };
-        return await Execute(command, (it, viewer) => it.Schedule(viewer, at, context, Clock.Now()), cancellation);
+        return await ReleaseDraft(command, (it, viewer) => it.Schedule(viewer, at, context, Clock.Now()), cancellation);
     }
 
     public Task<Outcome<UpdateView>> Unschedule(Command command, CancellationToken cancellation) =>
@@ -63,6 +63,36 @@ internal sealed partial class UpdateGrain : IUpdatePublishing
         );
         return outcome.Refusal;
     }
+
+    /// <summary>Records a decision that publishes or schedules, unless findings of personal data hold it.</summary>
+    private Task<Outcome<UpdateView>> ReleaseDraft(
+        Command command,
+        Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
+        CancellationToken cancellation
+    )
+    {
+        return UpdateFindings.AreCheckedFor(command, Committed.Owner)
+            ? OptimisticWrite.RetryWhileOutdated(TryRelease)
+            : Execute(command, decide, cancellation);
+
+        async Task<WriteAttempt<UpdateView>> TryRelease()
+        {
+            var draft = Committed;
+            var hasFindings =
+                draft is { State: not UpdateState.Unknown, WasPublishedOrIsScheduled: false }
+                && await HasFindings(draft, await history.CurrentContent(cancellation), published: null, cancellation);
+            PublicationReview review = new(draft, hasFindings);
+            var outcome = await Execute(command, (it, viewer) => review.Guard(it, decide(it, viewer)), cancellation);
+            return outcome.ToAttemptOutdatedOnConflict(UpdateRefusals.WrittenMeanwhile);
+        }
+    }
+
+    private Task<bool> HasFindings(
+        Update update,
+        UpdateContent content,
+        UpdateContent? published,
+        CancellationToken cancellation
+    ) => GrainFactory.HasFindings(update.Owner, content, published, update.CopiedFrom is not null, cancellation);
 
     private Task<ImmutableArray<OrganisationId>> FindClosedOwner(Caller by, CancellationToken cancellation) =>
         GrainFactory.ClosedAmong([Committed.Owner], by, cancellation);

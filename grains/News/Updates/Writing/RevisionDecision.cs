@@ -23,6 +23,9 @@ internal sealed record RevisionDecision(Update UpdateWhenPrepared, MergedContent
     /// <summary>The files to erase; null to keep earlier ones.</summary>
     public ReplacedFiles? FilesToErase { get; init; }
 
+    /// <summary>Null if the change is not checked for personal data.</summary>
+    public PublicationReview? Review { get; init; }
+
     /// <summary>A mirror sends every post again and again, so a plain change that changes nothing is not remembered.</summary>
     public CommandOptions Options =>
         MirrorOrImportRevision is not null && FilesToErase is null
@@ -37,6 +40,7 @@ internal sealed record RevisionDecision(Update UpdateWhenPrepared, MergedContent
         var revision = MirrorOrImportRevision is { } post
             ? ReviseFromPost(update, viewer, post, now)
             : Revise(update, viewer, now);
+        revision = Review?.Guard(update, revision) ?? revision;
         return WithReplacedFilesErased(revision.Storing(Content.TextsToStore));
     }
 

@@ -9,6 +9,11 @@ internal sealed record RevisionNeeds(UpdateChange Change, bool IsFromPost)
     /// <summary>True if only replaced files are erased. An erasure of earlier revisions finds them itself.</summary>
     public bool SearchesReplacedFiles => Change is { ErasesOldFiles: true, ErasesEarlier: false };
 
+    /// <summary>True for a website's post. A mirror's change has an empty URL if the post names no original.</summary>
+    public bool IsPublicElsewhere => IsFromPost && Change.OriginalUrl is not "";
+
+    public bool PublishesOrSchedules => Change.Then is { IsNow: true } or { At: not null };
+
     /// <summary>The centres that the change invites, and the owner if the change can publish the update.</summary>
     public ImmutableArray<OrganisationId> CentresToCheckForClosing(OrganisationId owner)
     {

@@ -124,7 +124,19 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
         draft = draft with { Content = draft.Content with { Files = files } };
         var context = await lookup.LoadContext(command.By, draft, cancellation);
         var (hashes, texts) = UpdateTexts.ToHashesAndTexts(draft.Content);
-        context = context with { DraftTexts = texts };
+        var isPublicElsewhere = externalId is not null && !string.IsNullOrEmpty(draft.Content.OriginalUrl);
+        var hasFindings =
+            (draft.Publish || draft.PublishAt is not null)
+            && !isPublicElsewhere
+            && UpdateFindings.AreCheckedFor(command, draft.Owner)
+            && await GrainFactory.HasFindings(
+                draft.Owner,
+                draft.Content,
+                published: null,
+                findsNames: source is not null,
+                cancellation
+            );
+        context = context with { DraftTexts = texts, PublishesFindings = hasFindings };
 
         var outcome = await Execute(
             command,

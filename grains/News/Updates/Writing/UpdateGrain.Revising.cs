@@ -51,6 +51,7 @@ internal sealed partial class UpdateGrain : IUpdateRevising
     )
     {
         var revision = await PrepareRevision(command.By, change, post, cancellation);
+        revision = revision with { Review = await ReviewRevision(command, revision, cancellation) };
         var outcome = change.ErasesEarlier
             ? await CorrectAndEraseEarlierRevisions(command, revision, number: null, cancellation)
             : await Execute(
@@ -93,6 +94,27 @@ internal sealed partial class UpdateGrain : IUpdateRevising
             AltTextChanges = await AltTextChange.Prepare(GrainFactory, by, altTexts, cancellation),
         };
         return new(before, content, context) { MirrorOrImportRevision = post, FilesToErase = replaced };
+    }
+
+    private async Task<PublicationReview?> ReviewRevision(
+        Command command,
+        RevisionDecision revision,
+        CancellationToken cancellation
+    )
+    {
+        var before = revision.UpdateWhenPrepared;
+        var content = revision.Content;
+        RevisionNeeds needs = new(content.Change, IsFromPost: revision.MirrorOrImportRevision is not null);
+        if (needs.IsPublicElsewhere || !UpdateFindings.AreCheckedFor(command, before.Owner))
+        {
+            return null;
+        }
+
+        var published = before.WasPublishedOrIsScheduled ? content.Before : null;
+        var hasFindings =
+            (published is not null || needs.PublishesOrSchedules)
+            && await HasFindings(before, content.After, published, cancellation);
+        return new(before, hasFindings);
     }
 
     /// <summary>A conflict that is ambiguous stays in the change, to be refused once the caller is checked.</summary>

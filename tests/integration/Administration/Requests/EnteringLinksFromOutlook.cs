@@ -168,7 +168,10 @@ public class EnteringLinksFromOutlook(GatewayWithOldLinks gateway) : IClassFixtu
     }
 
     private static Task<Reply> Mirror(Client program, string centre, string body) =>
-        program.Put($"/v1/external-updates/{centre}/17", new { texts = ExampleItems.InBokmal("Høring", body) });
+        program.Put(
+            $"/v1/external-updates/{centre}/17",
+            new { texts = ExampleItems.InBokmal("Høring", body), originalUrl = "https://senteret.example/17" }
+        );
 
     private static async Task<string> SendResponse(string centre, Client program)
     {

@@ -87,7 +87,7 @@ public class FindingANameInTexts(RunningGateway gateway)
     public async Task news_is_found_by_the_same_rules_as_other_texts(string typed, string body)
     {
         var centre = await gateway.CreateCentre();
-        await Publish(centre, body);
+        await Publish(centre, body, publish: false);
         using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         Assert.Single(await Search(leader, centre, typed));

@@ -1,0 +1,30 @@
+namespace NetworkBackend.Updates;
+
+/// <summary>The result of checking an update's content for personal data. Pure.</summary>
+/// <param name="Checked">The state that the content belongs to, or that it changes.</param>
+/// <param name="HasFindings">True if the content has passages that a person must review.</param>
+internal sealed record PublicationReview(Update Checked, bool HasFindings)
+{
+    /// <summary>
+    /// Refuses a decision that would make findings public, now or at a scheduled time. Refuses with
+    /// <see cref="UpdateRefusals.WrittenMeanwhile"/> if the check must be repeated.
+    /// </summary>
+    public Decision<UpdateEvent> Guard(Update before, Decision<UpdateEvent> decision)
+    {
+        if (decision.Events.IsEmpty || !before.With(decision.Events).WasPublishedOrIsScheduled)
+        {
+            return decision;
+        }
+
+        // Each change of a published update has a check of its own, while a draft changes unchecked.
+        var isOutdated =
+            before.WasPublishedOrIsScheduled != Checked.WasPublishedOrIsScheduled
+            || (!before.WasPublishedOrIsScheduled && before.WriteCount != Checked.WriteCount);
+        if (isOutdated)
+        {
+            return UpdateRefusals.WrittenMeanwhile;
+        }
+
+        return HasFindings ? UpdateRefusals.FindingsOpen : decision;
+    }
+}
