@@ -280,8 +280,8 @@ internal static class UpdateApiRules
         new(
             [UpdateOperations.ReviseUpdate],
             """
-            **Hidden updates.** An imported or mirrored update that was edited here is hidden when its original loses
-            words or a photo that it still shows. It is then `withdrawn`, and its owner gets `changedOriginal` and the
+            **Hidden updates.** An imported or mirrored update that does not take its original's changes, as after an edit
+            here, is hidden when the original loses words or a photo that it still shows. It is then `withdrawn`, and its owner gets `changedOriginal` and the
             task `update.original_changed`. A `PATCH` corrects it. With `comparedOriginal`, it also returns at the same
             address. To keep it away for good, withdraw it.
             """

@@ -66,6 +66,13 @@ public interface INewsImportGrain : IGrainWithStringKey
     Task<bool> WithdrawExportedPost(UpdateId update, CancellationToken cancellation);
 
     /// <summary>
+    /// Compares the update of an exported post with what its website has now. Idempotent. Only the centre's sources
+    /// call it.
+    /// </summary>
+    [Alias("follow-exported-post")]
+    Task FollowExportedPost(UpdateId update, LiveOriginal post, CancellationToken cancellation);
+
+    /// <summary>
     /// Merges imported updates into updates that the centre has since published itself with the same content.
     /// </summary>
     [Alias("look-for-twins")]

@@ -1,4 +1,5 @@
 using NetworkBackend.Formats.FeedParsing.Recognising;
+using NetworkBackend.Pages;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources;
 using NetworkBackend.Sources.Recognising;
@@ -203,6 +204,22 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
             .Where(it => it.Published.ToUnixTimeSeconds() == published.ToUnixTimeSeconds())
             .Select(it => (UpdateId?)it.Id)
             .FirstOrDefault();
+    }
+
+    /// <summary>True if a WordPress import has led addresses at a link's host to the update.</summary>
+    public async Task<bool> WasExportedFromSiteOf(UpdateId update, string? link, CancellationToken cancellation)
+    {
+        if (!Uri.TryCreate(link, UriKind.Absolute, out var url))
+        {
+            return false;
+        }
+
+        var hosts = await readModel.Query(
+            $"SELECT DISTINCT host FROM old_address WHERE target = {$"/nyheter/{update}"}",
+            row => row.Text("host"),
+            cancellation
+        );
+        return hosts.Contains(LegacyUrlRedirects.NormaliseHost(url.IdnHost));
     }
 
     /// <summary>All keys of an update.</summary>

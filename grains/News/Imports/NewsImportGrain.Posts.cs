@@ -107,6 +107,19 @@ internal sealed partial class NewsImportGrain
     public Task<bool> WithdrawExportedPost(UpdateId update, CancellationToken cancellation) =>
         GrainFactory.Update(update).WithdrawPrivatePost(cancellation);
 
+    public Task FollowExportedPost(UpdateId update, LiveOriginal post, CancellationToken cancellation) =>
+        GrainFactory.Update(update).FollowExportedPost(post, cancellation);
+
+    /// <summary>Another website can have the same news in other words, so only the exported one counts.</summary>
+    private async Task FollowIfExported(UpdateId update, IncomingItem item, CancellationToken cancellation)
+    {
+        if (!item.HasSameText && await knownItems.WasExportedFromSiteOf(update, item.Link, cancellation))
+        {
+            LiveOriginal post = new(PostWords.ContentOf([item.Text]), item.IsProtected, item.Reading);
+            await FollowExportedPost(update, post, cancellation);
+        }
+    }
+
     private static OriginalPost OriginalPostOf(UpdateId update, UpdateContent content) =>
         new(update, content.OriginalUrl, content.Texts.FirstOrDefault()?.Title ?? "", content.OriginalDate)
         {

@@ -153,7 +153,13 @@ internal sealed partial class NewsImportGrain(
             }
         }
 
-        return await ImportIntoUpdate(update, item, cancellation, abandoned);
+        var takenAs = await ImportIntoUpdate(update, item, cancellation, abandoned);
+        if (takenAs == TakenAs.Twin)
+        {
+            await FollowIfExported(update, item, cancellation);
+        }
+
+        return takenAs;
     }
 
     /// <summary>

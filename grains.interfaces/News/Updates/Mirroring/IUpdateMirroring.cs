@@ -60,6 +60,13 @@ public interface IUpdateMirroring : IGrainWithStringKey
     Task HideIfCutInWordPressExport(UpdateContent post, bool knowsPictures, CancellationToken cancellation);
 
     /// <summary>
+    /// Hides an update that an export wrote, if its post has a password, or has lost words or a photo which still show
+    /// here. Reinstates it if the post has returned. Only the owner's import grain calls it. Idempotent.
+    /// </summary>
+    [Alias("follow-exported-post")]
+    Task FollowExportedPost(LiveOriginal post, CancellationToken cancellation);
+
+    /// <summary>
     /// Withdraws an update whose post an export marks as not public, unless staff wrote it here. Only the owner's
     /// import grain calls it. Idempotent.
     /// </summary>

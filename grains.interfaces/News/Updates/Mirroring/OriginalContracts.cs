@@ -33,3 +33,10 @@ public sealed partial record ItemReading(bool IsSummary, bool WasSummary, bool I
     /// <summary>A whole post, as before.</summary>
     public static ItemReading Whole { get; } = new(IsSummary: false, WasSummary: false, IsRepeated: false);
 }
+
+/// <summary>A post that came from a WordPress export, as a source finds it on its website now.</summary>
+/// <param name="Content">Its text, and those of the export's pictures that it still shows.</param>
+/// <param name="IsProtected">True while its website asks for a password. The content then says nothing.</param>
+/// <param name="FeedReading">How a feed gave its text, without pictures; null if the REST API gave the post.</param>
+[GenerateSerializer, Immutable, Alias("live-original")]
+public sealed partial record LiveOriginal(UpdateContent Content, bool IsProtected, ItemReading? FeedReading = null);

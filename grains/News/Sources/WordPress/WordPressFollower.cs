@@ -1,4 +1,5 @@
 using NetworkBackend.Formats.FeedParsing.Reading.Formats;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Sources.WordPress;
 
@@ -9,7 +10,8 @@ namespace NetworkBackend.Sources.WordPress;
 /// <para>Rejected alternative: Importing from the API alone. It would bring a site's whole past, and texts that a feed
 /// leaves out on purpose.</para>
 /// </remarks>
-internal sealed class WordPressFollower(WordPressApi api, ImportedPosts importedPosts) : ISingleton
+internal sealed class WordPressFollower(WordPressApi api, ImportedPosts importedPosts, ExportedPosts exportedPosts)
+    : ISingleton
 {
     /// <summary>The others are read at the next poll, which then follows soon.</summary>
     private const int MaxReadPerPoll = 30;
@@ -52,14 +54,66 @@ internal sealed class WordPressFollower(WordPressApi api, ImportedPosts imported
             return result;
         }
 
-        var missing = await MissingPosts.Sort(FindMissing(poll.NextPollRecord, listed, imported), source.Review, id =>
-            api.IsGone(site.Api, id, deadline.Token)
-        );
+        var exported = await CompareExported(source.Centre, result.NextPollRecord.WordPress!, listed.Values);
+        result = await ReadExported(source, result, exported, now, deadline.Token);
+        var absent = FindMissing(poll.NextPollRecord, listed, imported)
+            .AddRange(exported.Select(it => it.Missing).OfType<MissingPost>());
+        var missing = await MissingPosts.Sort(absent, source.Review, id => api.IsGone(site.Api, id, deadline.Token));
         return result with
         {
             Attempt = result.Attempt with { PostsToReview = missing.ToReview },
             PostsToWithdraw = missing.ToWithdraw,
-            IsUnfinished = isOpen && outdated.Count > MaxReadPerPoll,
+            IsUnfinished = result.IsUnfinished || (isOpen && outdated.Count > MaxReadPerPoll),
+        };
+    }
+
+    private async Task<List<ExportComparison>> CompareExported(
+        OrganisationId centre,
+        WordPressRecord site,
+        IEnumerable<ListedPost> listed
+    )
+    {
+        var byNumber = listed.ToDictionary(it => it.Id);
+        return
+        [
+            .. from post in await exportedPosts.List(centre, site.Api, CancellationToken.None)
+            let entry = post.Numbers.Select(byNumber.GetValueOrDefault).FirstOrDefault(it => it is not null)
+            select new ExportComparison(post, entry, site),
+        ];
+    }
+
+    /// <summary>Adds the exported posts that their website has changed.</summary>
+    private async Task<SourcePollResult> ReadExported(
+        PolledSource source,
+        SourcePollResult poll,
+        List<ExportComparison> exported,
+        DateTimeOffset now,
+        CancellationToken deadline
+    )
+    {
+        var site = poll.NextPollRecord.WordPress!;
+        var outdated = exported.FindAll(it => it.NeedsReading);
+        var stored = await api.Read(site.Api, outdated.Take(MaxReadPerPoll).Select(it => it.Listed!.Id), deadline);
+        Dictionary<UpdateId, LiveOriginal> read = [];
+        foreach (var original in await ReplaceDoubtfulTexts(stored, poll, now, deadline))
+        {
+            var post = outdated.First(it => it.Listed!.Id == original.Id);
+            var isProtectedInFeed = site.Posts.GetValueOrDefault(post.Listed!.Key)?.IsProtectedInFeedOnly == true;
+            var content = await exportedPosts.ReadContent(source, original, CancellationToken.None);
+            read[post.Post.Update] = new(content, original.IsProtected || isProtectedInFeed);
+        }
+
+        var records = exported.Select(it =>
+            KeyValuePair.Create(it.Key, it.NextRecord(read.ContainsKey(it.Post.Update)))
+        );
+        return poll with
+        {
+            NextPollRecord = poll.NextPollRecord with
+            {
+                WordPress = site with { Posts = site.Posts.SetItems(records) },
+            },
+            OriginalsOfExported = read.ToImmutableDictionary(),
+            IsUnfinished = read.Count > 0 && outdated.Count > MaxReadPerPoll,
         };
     }
 

@@ -13,6 +13,12 @@ internal static class IncomingPosts
         return new(PostWriter.Source, PostWords.ContentOf([news.Text]).WithPictures(photos)) { Reading = reading };
     }
 
+    /// <summary>The REST API has the whole post, like an export. A feed is compared only with itself.</summary>
+    public static ReadOriginal ToOriginal(this LiveOriginal post) =>
+        post.FeedReading is { } reading
+            ? new(PostWriter.Source, post.Content) { Reading = reading }
+            : new(PostWriter.Export, post.Content);
+
     public static ExternalPost WithAbsoluteLinks(this ExternalPost post)
     {
         var content = post.Draft.Content;

@@ -124,10 +124,23 @@ internal sealed partial record Update
             ? new UpdateWithdrawn(reasonHash, now, AtSource: true) { ForPassword = true }
             : Decision.AlreadySo;
 
-    public Decision<UpdateEvent> WithdrawForAbsence(string reasonHash, DateTimeOffset now) =>
-        ImportOrigin is not null && (State is UpdateState.Draft or UpdateState.Published || AwaitsComparison)
+    /// <summary>For a post that its website has: it is withdrawn while it has a password, and returns otherwise.</summary>
+    public Decision<UpdateEvent> FollowPassword(bool isProtected, DateTimeOffset now)
+    {
+        var decision = isProtected ? WithdrawForPassword(passwordReason.Hash, now) : ReturnWithOriginal(now);
+        StoredText[] reasons = [passwordReason, ComparisonReason];
+        var reasonHash = With(decision.Events).ReasonHash;
+        return decision.Storing(reasons.Where(it => it.Hash == reasonHash));
+    }
+
+    /// <summary>A mirror that has taken the update over deletes it itself.</summary>
+    public Decision<UpdateEvent> WithdrawForAbsence(string reasonHash, DateTimeOffset now)
+    {
+        var isOnlyMirrored = ImportOrigin is null && Mirror is not null;
+        return !isOnlyMirrored && (IsDraftOrPublished || AwaitsComparison)
             ? new UpdateWithdrawn(reasonHash, now, AtSource: true) { ForAbsence = true }
             : Decision.AlreadySo;
+    }
 
     /// <summary>The pictures that its source gave it, and that it no longer shows.</summary>
     public IEnumerable<PictureId> HiddenImportedPictures() =>

@@ -111,6 +111,29 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
             cancellation
         );
 
+    public async Task FollowExportedPost(LiveOriginal post, CancellationToken cancellation)
+    {
+        await Read(cancellation);
+        var postHistory = await lookup.LoadPostHistory(Id, cancellation);
+        if (postHistory.TextWrittenBy != PostWriter.Export)
+        {
+            return;
+        }
+
+        await Execute(
+            CommandOfOwner("follow"),
+            update => update.FollowPassword(post.IsProtected, Clock.Now()),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand,
+            erasure: new(PlanComparison, BasisOf: it => it.PlanningBasis)
+        );
+
+        async Task<Decision<UpdateEvent>> PlanComparison(Update before, ImmutableArray<UpdateEvent> events) =>
+            post.IsProtected
+                ? Decision.AlreadySo
+                : await originals.PlanComparison(postHistory, before.With(events), post.ToOriginal(), cancellation);
+    }
+
     public async Task<bool> WithdrawPrivatePost(CancellationToken cancellation)
     {
         await Read(cancellation);

@@ -58,6 +58,7 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
         var ofSameForm = versions.LastOrDefault(it => (it.IsSummary ?? reading.WasSummary) == reading.IsSummary);
         var previous = ofSameForm ?? versions.LastOrDefault();
         var before = previous is null ? null : await history.ReadContent(previous.Said, cancellation);
+        var exported = before is null ? await ReadExportedTexts(postHistory, current, cancellation) : null;
         var shown = await history.ReadContent(update.Hashes, cancellation);
         if (current.Writer == PostWriter.Source)
         {
@@ -73,7 +74,28 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
             current = current with { Content = await WithIdsOfShownPictures(current.Content, shown, cancellation) };
         }
 
-        return new(update, shown, before, IsSameForm: ofSameForm is not null, current);
+        var isSameForm = ofSameForm is not null || exported is not null;
+        return new(update, shown, before ?? exported, isSameForm, current);
+    }
+
+    /// <summary>
+    /// What a mirror's first version is compared with, because a name can have left the website since the export. The
+    /// export's pictures have other ids. Null if there is no such text.
+    /// </summary>
+    private async Task<UpdateContent?> ReadExportedTexts(
+        PostHistory postHistory,
+        ReadOriginal current,
+        CancellationToken cancellation
+    )
+    {
+        var version = postHistory.LatestOriginals.LastOrDefault(it => it.Writer == PostWriter.Export);
+        if (current.Writer != PostWriter.Mirror || version is null)
+        {
+            return null;
+        }
+
+        var content = await history.ReadContent(version.Said, cancellation);
+        return content.Texts.IsEmpty ? null : PostWords.ContentOf(content.Texts);
     }
 
     /// <summary>A photo that the website has uploaded again is still the same photo.</summary>
