@@ -39,8 +39,8 @@ internal static class UpdateRefusals
         + "Leave `publish` out to save a draft, or use a key with that scope.");
     public static Refusal FindingsOpen { get; } = new(
         RefusalKind.Conflict, "update.findings_open",
-        "This would publish passages that may be personal data, so nothing was saved. Remove them, or let a person approve them at the desk: "
-        + "there she can publish a draft, or make the change.");
+        "This may publish personal data, so nothing was saved: an identity or account number, a person's telephone number or e-mail address, "
+        + "or a name beside words about health. Remove it, or save a draft. The desk highlights each passage, and staff can approve it.");
     public static Refusal NotYourCentre { get; } = new(
         RefusalKind.Forbidden, "consent.not_your_centre", "Only the invited centre can respond. Use a key of that centre.");
     public static Refusal NotInvited { get; } = new(

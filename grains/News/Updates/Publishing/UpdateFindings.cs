@@ -1,6 +1,7 @@
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
 using NetworkBackend.PersonalData;
+using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Updates;
 
@@ -18,30 +19,53 @@ internal static class UpdateFindings
         return !command.IsFromDesk && !isServer && command.By.MayEditFor(owner);
     }
 
-    /// <param name="published">What is public or scheduled in its place; null for nothing.</param>
-    /// <param name="findsNames">True for reused minutes, because that somebody came is health information.</param>
+    /// <summary>A new update is checked if it is published or scheduled at once.</summary>
+    public static bool AreCheckedFor(Command command, UpdateDraft draft, bool isFromPost)
+    {
+        var becomesPublic = draft.Publish || draft.PublishAt is not null;
+        var isPublicElsewhere = isFromPost && !string.IsNullOrEmpty(draft.Content.OriginalUrl);
+        return becomesPublic && !isPublicElsewhere && AreCheckedFor(command, draft.Owner);
+    }
+
     public static async Task<bool> HasFindings(
         this IGrainFactory grains,
-        OrganisationId owner,
-        UpdateContent content,
-        UpdateContent? published,
-        bool findsNames,
+        ContentToPublish next,
         CancellationToken cancellation
     )
     {
-        var publishedFiles = published?.Files ?? [];
-        var publishedTexts = published is null ? [] : TextsOf(published);
-        var newFileTexts = await ReadFileTexts(grains, [.. content.Files.Except(publishedFiles)], cancellation);
-        ImmutableArray<string> newTexts = [.. TextsOf(content).Except(publishedTexts), .. newFileTexts];
+        var publishedFiles = next.Published?.Files ?? [];
+        var publishedTexts = next.Published is null ? [] : TextsOf(next.Published);
+        publishedTexts = publishedTexts.AddRange(await ReadAltTexts(grains, next.Published, cancellation));
+        var altTexts = await ReadAltTexts(grains, next.Content, cancellation);
+        var newFileTexts = await ReadFileTexts(grains, [.. next.Content.Files.Except(publishedFiles)], cancellation);
+        ImmutableArray<string> newTexts =
+        [
+            .. TextsOf(next.Content).Concat(altTexts).Except(publishedTexts),
+            .. newFileTexts,
+        ];
         if (newTexts.IsEmpty)
         {
             return false;
         }
 
         var alreadyPublic = publishedTexts.AddRange(await ReadFileTexts(grains, publishedFiles, cancellation));
-        PublicationTexts texts = new(owner, newTexts, alreadyPublic, Confirmed: []) { FindsNames = findsNames };
+        PublicationTexts texts = new(next.Owner, newTexts, alreadyPublic, Confirmed: [])
+        {
+            FindsNames = next.FindsNames,
+        };
         var findings = await grains.PublicationCheck.ListFindings(texts, cancellation);
         return !findings.IsEmpty;
+    }
+
+    private static async Task<ImmutableArray<string>> ReadAltTexts(
+        IGrainFactory grains,
+        UpdateContent? content,
+        CancellationToken cancellation
+    )
+    {
+        ImmutableArray<PictureId> ids = [.. content?.Pictures.Select(it => it.Id) ?? []];
+        var pictures = ids.IsEmpty ? [] : await grains.PictureQueries.ListByIds(ids, cancellation);
+        return [.. pictures.Select(it => it.Caption.Alt)];
     }
 
     private static ImmutableArray<string> TextsOf(UpdateContent content) =>

@@ -78,21 +78,23 @@ internal sealed partial class UpdateGrain : IUpdatePublishing
         async Task<WriteAttempt<UpdateView>> TryRelease()
         {
             var draft = Committed;
-            var hasFindings =
-                draft is { State: not UpdateState.Unknown, WasPublishedOrIsScheduled: false }
-                && await HasFindings(draft, await history.CurrentContent(cancellation), published: null, cancellation);
-            PublicationReview review = new(draft, hasFindings);
+            PublicationReview review = new(draft, await HasFindingsAsDraft(draft, cancellation));
             var outcome = await Execute(command, (it, viewer) => review.Guard(it, decide(it, viewer)), cancellation);
             return outcome.ToAttemptOutdatedOnConflict(UpdateRefusals.WrittenMeanwhile);
         }
     }
 
-    private Task<bool> HasFindings(
-        Update update,
-        UpdateContent content,
-        UpdateContent? published,
-        CancellationToken cancellation
-    ) => GrainFactory.HasFindings(update.Owner, content, published, update.CopiedFrom is not null, cancellation);
+    private async Task<bool> HasFindingsAsDraft(Update draft, CancellationToken cancellation)
+    {
+        if (draft.State == UpdateState.Unknown || draft.WasPublishedOrIsScheduled)
+        {
+            return false;
+        }
+
+        var content = await history.CurrentContent(cancellation);
+        ContentToPublish next = new(draft.Owner, content, FindsNames: draft.CopiedFrom is not null);
+        return await GrainFactory.HasFindings(next, cancellation);
+    }
 
     private Task<ImmutableArray<OrganisationId>> FindClosedOwner(Caller by, CancellationToken cancellation) =>
         GrainFactory.ClosedAmong([Committed.Owner], by, cancellation);

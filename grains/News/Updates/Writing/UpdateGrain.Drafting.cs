@@ -124,18 +124,10 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
         draft = draft with { Content = draft.Content with { Files = files } };
         var context = await lookup.LoadContext(command.By, draft, cancellation);
         var (hashes, texts) = UpdateTexts.ToHashesAndTexts(draft.Content);
-        var isPublicElsewhere = externalId is not null && !string.IsNullOrEmpty(draft.Content.OriginalUrl);
+        ContentToPublish next = new(draft.Owner, draft.Content, FindsNames: source is not null);
         var hasFindings =
-            (draft.Publish || draft.PublishAt is not null)
-            && !isPublicElsewhere
-            && UpdateFindings.AreCheckedFor(command, draft.Owner)
-            && await GrainFactory.HasFindings(
-                draft.Owner,
-                draft.Content,
-                published: null,
-                findsNames: source is not null,
-                cancellation
-            );
+            UpdateFindings.AreCheckedFor(command, draft, isFromPost: externalId is not null)
+            && await GrainFactory.HasFindings(next, cancellation);
         context = context with { DraftTexts = texts, PublishesFindings = hasFindings };
 
         var outcome = await Execute(

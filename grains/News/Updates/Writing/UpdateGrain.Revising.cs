@@ -110,11 +110,12 @@ internal sealed partial class UpdateGrain : IUpdateRevising
             return null;
         }
 
-        var published = before.WasPublishedOrIsScheduled ? content.Before : null;
-        var hasFindings =
-            (published is not null || needs.PublishesOrSchedules)
-            && await HasFindings(before, content.After, published, cancellation);
-        return new(before, hasFindings);
+        ContentToPublish next = new(before.Owner, content.After, FindsNames: before.CopiedFrom is not null)
+        {
+            Published = before.WasPublishedOrIsScheduled ? content.Before : null,
+        };
+        var becomesPublic = before.WasPublishedOrIsScheduled || needs.PublishesOrSchedules;
+        return new(before, HasFindings: becomesPublic && await GrainFactory.HasFindings(next, cancellation));
     }
 
     /// <summary>A conflict that is ambiguous stays in the change, to be refused once the caller is checked.</summary>

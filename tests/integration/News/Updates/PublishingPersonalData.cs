@@ -1,5 +1,6 @@
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Files;
+using NetworkBackend.Tests.Pictures;
 
 namespace NetworkBackend.Tests.Updates;
 
@@ -62,6 +63,24 @@ public sealed class PublishingPersonalData(RunningGateway gateway) : IAsyncLifet
         {
             await _program.Patch(path, change, IfMatch.Any).IsProblem(409, FindingsOpen);
         }
+    }
+
+    [Fact]
+    public async Task a_finding_in_a_pictures_alternative_text_stops_the_update()
+    {
+        var upload = await _program.SendPhoto(Drawings.UniquePng(), $"owner={_centre}&alt={Private}");
+        var picture = upload.IsStatus(201).Text("id");
+        var path = (await Create("Vi var på tur.", publish: true).IsStatus(201)).Header("Location")!;
+        var news = new
+        {
+            owner = _centre,
+            texts = Texts("Vi var på tur."),
+            picture,
+            publish = true,
+        };
+
+        await _program.Post("/v1/updates", news).IsProblem(409, FindingsOpen);
+        await _program.Patch(path, new { picture }, IfMatch.Any).IsProblem(409, FindingsOpen);
     }
 
     [Fact]
