@@ -10,7 +10,12 @@ internal sealed class RealRadicale : IAsyncDisposable
     private const string Program = "/usr/bin/radicale";
 
     private readonly string _folder = Directory.CreateTempSubdirectory("radicale-").FullName;
-    private readonly HttpClient _client = new(new SocketsHttpHandler { UseProxy = false });
+
+    /// <summary>Radicale closes each connection after its response, so none may be used twice.</summary>
+    private readonly HttpClient _client = new(
+        new SocketsHttpHandler { UseProxy = false, PooledConnectionLifetime = TimeSpan.Zero }
+    );
+
     private Process? _server;
 
     public Uri CalendarAddress { get; } = new($"http://127.0.0.1:{Ports.Take()}/senteret/program/");
