@@ -5,13 +5,13 @@ namespace NetworkBackend.Api.Site.Outages;
 
 /// <summary>
 /// Answers as during an outage until the machine is compared with its copy, because a snapshot would show what people
-/// have erased since. The pages with opening hours have nothing of that kind, and the operator can still work.
+/// have erased since. The pages with opening hours have nothing of that kind, and the operator can use the API.
 /// </summary>
 internal sealed class HoldMiddleware(RequestDelegate next, SiloSettings settings, OutagePages pages)
 {
     public Task InvokeAsync(HttpContext http)
     {
-        if (!settings.IsHeldBack || ShowsNoData(http.Request.Path) || http.Caller().IsOperator)
+        if (!settings.IsHeldBack || IsExempt(http))
         {
             return next(http);
         }
@@ -21,6 +21,12 @@ internal sealed class HoldMiddleware(RequestDelegate next, SiloSettings settings
             : GatewayProblems.Unavailable.ExecuteAsync(http);
     }
 
-    private static bool ShowsNoData(PathString path) =>
-        path.StartsWithSegments("/health") || path.StartsWithSegments("/site");
+    /// <summary>The desk and the overall health check would say that everything works, so they wait too.</summary>
+    private static bool IsExempt(HttpContext http)
+    {
+        var path = http.Request.Path;
+        var isProbe = path == "/health/live" || path == "/health/ready";
+        var isOperatorsProgram = path.StartsWithSegments("/v1") && http.Caller().IsOperator;
+        return isProbe || isOperatorsProgram || path.StartsWithSegments("/site");
+    }
 }

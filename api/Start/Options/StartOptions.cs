@@ -154,7 +154,7 @@ internal sealed record StartOptions
 
     /// <summary>
     /// A path. While it exists, e-mail, webhooks and polls wait, and a single server shows only opening hours, except
-    /// to the operator.
+    /// to an operator's API key.
     /// </summary>
     public string? HoldWhile { get; init; }
 

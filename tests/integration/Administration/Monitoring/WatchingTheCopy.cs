@@ -142,6 +142,7 @@ public sealed class WatchingTheCopy : IDisposable
 
         await visitor.Get(story).IsProblem(503, "service.unavailable");
         await visitor.Get("/nyheter").IsStatus(503);
+        await visitor.Get("/health/overall").IsStatus(503);
         await visitor.Get("/site/icon.svg").IsStatus(200);
         await visitor.Get("/health/ready").IsStatus(200);
         await server.Service<OpeningHoursCopyKeeper>().RefreshOpeningHoursCopy(CancellationToken.None);
