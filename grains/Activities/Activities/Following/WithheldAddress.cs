@@ -39,13 +39,13 @@ internal static class WithheldAddress
         var hasOnlyPeriod = activity.Times.Starts is null;
         if (!activity.IsPublic || hasOnlyPeriod)
         {
-            var followed = FollowedPlace.Of(activity, venues, change);
-            return followed is null || followed.Format != activity.Format
-                ? []
-                : activity.MoveTo(followed.Location, followed.Line, now);
+            return MoveWithOffering(activity, change, venues, now);
         }
 
-        var moves = activity.HasDayToCome(now) ? [] : MoveToTown(activity, change, venues, now);
+        // A coming date has followed already, except during a restore, which only puts it in doubt.
+        var moves = activity.HasDayToCome(now)
+            ? MoveWithOffering(activity, change, venues, now)
+            : MoveToTown(activity, change, venues, now);
         var heldDays = activity.CourseHistory?.Held ?? [];
         var showsHeldPlaces = heldDays.Any(it => it.Place is not null || it.Location != Location.Elsewhere);
         if (moves.Length == 0 && !showsHeldPlaces)
@@ -55,6 +55,19 @@ internal static class WithheldAddress
 
         var edit = moves.SingleOrDefault() ?? new(activity.Facts!, activity.SeatRules, now);
         return [edit with { HidesHeldPlaces = true }];
+    }
+
+    private static ActivityChanged[] MoveWithOffering(
+        Activity activity,
+        WatchedChange change,
+        VenueLookup venues,
+        DateTimeOffset now
+    )
+    {
+        var followed = FollowedPlace.Of(activity, venues, change);
+        return followed is null || followed.Format != activity.Format
+            ? []
+            : activity.MoveTo(followed.Location, followed.Line, now);
     }
 
     private static ActivityChanged[] MoveToTown(

@@ -90,6 +90,23 @@ public class FollowingThePlaceOfAnOffering
     }
 
     [Fact]
+    public void a_coming_date_loses_a_withheld_address_during_a_restore()
+    {
+        var change = Move(library, library with { Venue = null, Address = null });
+        PreparedWatchedChange withholding = new(
+            change,
+            VenueLookup.None,
+            new DroppedDays([], 0),
+            IsDuringRestore: true
+        );
+
+        var hidden = date.After(withholding.Decide(date, Noon));
+
+        Assert.Equal("Hamar", hidden.Facts!.Profile.Place);
+        Assert.Empty(withholding.Decide(hidden, Noon).Events);
+    }
+
+    [Fact]
     public void a_date_that_staff_have_moved_into_the_house_stays() =>
         Assert.Empty(Decide(WithSeat(line: null, Location.At(Sagatun)), Move(library, park)).Events);
 
