@@ -27,8 +27,18 @@ internal static partial class PlaceDigests
     /// <summary>True if a line has the street and number of the place, whatever else it says.</summary>
     public static bool HasStreetOf(this WatchedPlace place, string? line)
     {
-        var streets = (line ?? "").Split(',').Where(CentrePremisesMatching.HasStreetBesidesRooms);
+        var streets = (line ?? "").Split(',').SelectMany(PhrasesIn).Where(CentrePremisesMatching.HasStreetBesidesRooms);
         return streets.SelectMany(DigestsOfParts).Intersect(place.Address.Split(' ')).Any();
+    }
+
+    /// <summary>Every run of whole words, because a digest cannot be searched for within a text.</summary>
+    private static IEnumerable<string> PhrasesIn(string part)
+    {
+        var words = WordOrSignPattern().Matches(part);
+        return from first in words
+            from last in words
+            where last.Index >= first.Index
+            select part[first.Index..(last.Index + last.Length)];
     }
 
     private static IEnumerable<string> DigestsOfParts(string? line)
@@ -40,4 +50,7 @@ internal static partial class PlaceDigests
 
     [GeneratedRegex(@"^\d{4}\s+")]
     private static partial Regex PostcodePattern();
+
+    [GeneratedRegex(@"\w+|\S")]
+    private static partial Regex WordOrSignPattern();
 }

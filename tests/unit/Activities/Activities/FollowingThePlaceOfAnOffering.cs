@@ -58,6 +58,8 @@ public class FollowingThePlaceOfAnOffering
 
     [Theory]
     [InlineData("Kafeen, Storgata 1, Hamar", "Hamar"), InlineData("Parkgata 2, Hamar", "Parkgata 2, Hamar")]
+    [InlineData("Storgata 1 (inngang bak), Hamar", "Hamar"), InlineData("Kafeen i Storgata 1 i Hamar", "Hamar")]
+    [InlineData("Storgata 11, Hamar", "Storgata 11, Hamar"), InlineData("Storgata 1B, Hamar", "Storgata 1B, Hamar")]
     public void a_place_of_its_own_goes_only_if_it_has_the_withheld_street(string line, string expected)
     {
         var activity = WithSeat(line, Location.Elsewhere);
