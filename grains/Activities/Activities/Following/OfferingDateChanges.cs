@@ -26,6 +26,19 @@ internal sealed class OfferingDateChanges(WeeklyTimes before, WeeklyTimes after,
     public ActivityDay? FindReturned(ActivityDay lost) =>
         FindNearestDate(after, lost) is { } date && !HasPassed(date) && GainedOn(lost.Day).Contains(date) ? date : null;
 
+    /// <summary>The usual date of a cancelled one, and the date that replaces it on another day; null for none.</summary>
+    public (ActivityDay From, ActivityDay To)? FindMoveOfCancelled(ActivityDay cancelled)
+    {
+        OfferingDateChanges usual = new(before with { Exceptions = [] }, after with { Exceptions = [] }, now);
+        var wasCancelled = before.NearestTimeOn(cancelled.Day, cancelled.Starts) is { IsCancelled: true };
+        if (!wasCancelled || usual.FindDateBefore(cancelled) is not { } date)
+        {
+            return null;
+        }
+
+        return usual.FindSuccessor(date) is { } successor && successor.Day != date.Day ? (date, successor) : null;
+    }
+
     /// <summary>With more or fewer dates than before, nobody can tell which is which.</summary>
     private static ActivityDay? PairInOrder(ActivityDay date, List<ActivityDay> lost, List<ActivityDay> gained) =>
         lost.Count == gained.Count ? gained[lost.IndexOf(date)] : null;

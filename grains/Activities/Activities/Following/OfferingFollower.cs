@@ -35,7 +35,8 @@ internal sealed class OfferingFollower(
             return [];
         }
 
-        var events = FollowDates(activity);
+        var events = MoveCancelledDate(activity);
+        events = events.AddRange(FollowDates(activity.With(events)));
         var moves = FollowPlace(activity.With(events));
         if (!moves.IsEmpty)
         {
@@ -52,6 +53,53 @@ internal sealed class OfferingFollower(
 
     private static ActivityEvent MarkOtherPlace(ActivityEvent followed) =>
         followed is ActivityReshaped reshaped ? reshaped with { HasOtherPlace = true } : followed;
+
+    /// <summary>A single date that was cancelled with the offering moves too, so that it can return on the new day.</summary>
+    private ImmutableArray<ActivityEvent> MoveCancelledDate(Activity activity)
+    {
+        if (
+            activity.HaltState != ActivityHaltState.Cancelled
+            || activity.Schedule.MeetingDays is not [var day]
+            || activity.ScheduleDoubts.CancelledWithOffering is not [var dropped]
+            || activity.IsWithdrawnBySender(day.Day)
+        )
+        {
+            return [];
+        }
+
+        ActivityDay lost = new(dropped.Day, dropped.Starts, dropped.Ends);
+        if (_dates.FindMoveOfCancelled(lost) is not { } move)
+        {
+            return [];
+        }
+
+        FollowedDay followed = new(day, move.From, move.To);
+        var newDay = followed.NewTimes(now);
+        var newDate = (followed with { Day = lost }).NewTimes(now);
+        if (newDay is not { } times || newDate is not { } date)
+        {
+            return [];
+        }
+
+        return AttributeToOffering(RescheduleCancelled(activity, times), [new(date.Day, date.Starts, date.Ends)]);
+    }
+
+    /// <summary>No command does this, because new times resume an activity. Sessions that do not fit keep the length.</summary>
+    private ImmutableArray<ActivityEvent> RescheduleCancelled(Activity activity, ActivityDay times)
+    {
+        var change = ChangeWithReason(activity.UnansweredChoiceRule);
+        var move = change with { To = ActivityShape.Physical, Starts = ToMoment(times.Starts) };
+        var withNewEnd = move with { Ends = ToMoment(times.Ends) };
+        var schedule = activity.Schedule.FactsAfterRescheduling(withNewEnd, needsComingDay: true, now);
+        if (!schedule.Succeeded)
+        {
+            schedule = activity.Schedule.FactsAfterRescheduling(move, needsComingDay: true, now);
+        }
+
+        ScheduleChangeRules rules = new(activity, Caller.System, reason.Hash, now);
+        var cancellation = change with { To = ActivityShape.Cancelled };
+        return EventsUnlessRefused(rules.DecideEvents(cancellation, schedule, hasOtherPlace: false));
+    }
 
     private ImmutableArray<ActivityEvent> FollowDates(Activity activity)
     {

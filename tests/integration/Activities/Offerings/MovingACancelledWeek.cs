@@ -1,3 +1,6 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Agendas;
+using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Offerings.Desk;
 using static NetworkBackend.Tests.Offerings.Desk.ListDesk;
 
@@ -107,7 +110,39 @@ public sealed class MovingACancelledWeek(RunningGateway gateway) : IAsyncLifetim
         Assert.Equal(["10 11 Tur"], await _desk.Agenda(firstWeek: 1));
     }
 
+    [Fact]
+    public async Task a_date_with_seats_moves_while_cancelled_and_returns_on_the_new_day()
+    {
+        var seats = ExampleItems.Activity(
+            _desk.Centre,
+            $"{Day(8)}T11:00",
+            $"{Day(8)}T13:00",
+            seats: 10,
+            offering: GroupId
+        );
+        var date = await _desk.OpenActivity(seats);
+        var registration = await _desk.SignUp(date);
+        await Staff.Put($"{_group}/dates/{Day(8)}", new { reason = "Ferie" }).IsStatus(200);
+        await CatchUp();
+
+        await MoveToThursdays("patch");
+        await CatchUp();
+
+        var week = await gateway.Public.Get($"/v1/agenda?centre={_desk.Centre}&from={Day(7)}&to={Day(13)}");
+        Assert.Equal("Ferie", Assert.Single(week.Items).GetProperty("reason").GetString());
+
+        await Staff.Delete($"{_group}/dates/{Day(10)}", IfMatch.Any).IsStatus(200);
+        await CatchUp();
+
+        var returned = await Staff.Get(date);
+        Assert.Equal("open", returned.Text("state"));
+        Assert.StartsWith(Day(10), returned.Text("starts"), StringComparison.Ordinal);
+        Assert.Equal("registered", (await Staff.Get(registration)).Text("state"));
+    }
+
     private static object[] Cancelling(string date) => [new { date, times = Array.Empty<object>() }];
+
+    private Task CatchUp() => DependentItems.CatchUp(gateway.Services.GetRequiredService<IGrainFactory>());
 
     private Task<Reply> Send(object offering) => Staff.Put(ExternalPath, offering).IsStatus(200);
 

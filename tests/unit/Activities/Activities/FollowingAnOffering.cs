@@ -62,6 +62,33 @@ public class FollowingAnOffering
     }
 
     [Fact]
+    public void a_cancelled_date_moves_to_the_new_weekday_without_a_notice_and_returns_there()
+    {
+        var wednesdays = Week("Wed 12-14");
+        var withoutWednesday = wednesdays.With(new(Day(16), Until: null, Times: []));
+        var cancelled = Follow(evening, tuesdays, Without(15));
+
+        var move = Decide(cancelled, Facts(Without(15)), Facts(withoutWednesday));
+
+        var moved = cancelled.After(move);
+        Assert.IsType<ActivityReshaped>(Assert.Single(move.Events));
+        Assert.Equal((Cancelled, Day(16)), (Describe(moved), moved.Schedule.MeetingDays[0].Day));
+        Assert.Empty(Decide(moved, Facts(Without(15)), Facts(withoutWednesday)).Events);
+        Assert.Equal("16 12-14", Describe(Follow(moved, withoutWednesday, wednesdays)));
+    }
+
+    [Fact]
+    public void a_cancelled_date_returns_if_its_new_weekday_is_not_cancelled()
+    {
+        var cancelled = Follow(evening, tuesdays, Without(15));
+
+        var decision = Decide(cancelled, Facts(Without(15)), Facts(Week("Wed 18-20")));
+
+        Assert.Equal("16 18-20", Describe(cancelled.After(decision)));
+        Assert.Single(decision.Events.OfType<ParticipantsNotified>());
+    }
+
+    [Fact]
     public void a_cancellation_by_staff_does_not_end_when_the_date_returns()
     {
         var byStaff = Follow(evening, tuesdays, Without(15))
