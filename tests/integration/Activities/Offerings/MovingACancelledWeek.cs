@@ -58,6 +58,18 @@ public sealed class MovingACancelledWeek(RunningGateway gateway) : IAsyncLifetim
     }
 
     [Fact]
+    public async Task a_repeated_move_that_names_the_old_day_keeps_the_week_cancelled()
+    {
+        await Staff.Put($"{_group}/dates/{Day(8)}", new { reason = "Ferie" }).IsStatus(200);
+        var change = new { times = thursdays, exceptions = (await Staff.Get(_group)).Json.GetProperty("exceptions") };
+
+        await Staff.Patch(_group, change, IfMatch.Any).IsStatus(200);
+        await Staff.Patch(_group, change, IfMatch.Any).IsStatus(200);
+
+        Assert.Empty(await _desk.Agenda(firstWeek: 1));
+    }
+
+    [Fact]
     public async Task a_program_cannot_take_back_the_moved_cancellation_of_staff()
     {
         await Staff.Put($"{_group}/dates/{Day(8)}", new { reason = "Ferie" }).IsStatus(200);

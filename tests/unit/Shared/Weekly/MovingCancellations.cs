@@ -28,6 +28,37 @@ public class MovingCancellations
     }
 
     [Fact]
+    public void a_repeated_move_keeps_the_moved_cancellation()
+    {
+        WeeklyTimes before = new([On(2)], [new(Day(9), null, [], Reason: "Ferie")]);
+        var sent = before with { Times = [On(3)] };
+        var moved = sent.WithCancellationsMoved(before, Day(1));
+
+        Assert.Equal(moved, sent.WithCancellationsMoved(moved, Day(1)));
+    }
+
+    [Fact]
+    public void a_moved_cancellation_that_is_left_out_is_taken_back()
+    {
+        WeeklyTimes before = new([On(2)], [new(Day(9), null, [])]);
+        var moved = (before with { Times = [On(3)] }).WithCancellationsMoved(before, Day(1));
+
+        Assert.Empty(CancelledDays(moved.Without(Day(10)).WithCancellationsMoved(moved, Day(1))));
+    }
+
+    [Theory, InlineData(true, new int[0]), InlineData(false, new[] { 9 })]
+    public void a_move_back_cancels_the_old_day_unless_the_cancellation_was_taken_back(bool isTakenBack, int[] expected)
+    {
+        WeeklyTimes before = new([On(2)], [new(Day(9), null, [])]);
+        var moved = (before with { Times = [On(3)] }).WithCancellationsMoved(before, Day(1));
+        var stored = isTakenBack ? moved.Without(Day(10)) : moved;
+
+        var back = (stored with { Times = [On(2)] }).WithCancellationsMoved(stored, Day(1));
+
+        Assert.Equal(expected, CancelledDays(back));
+    }
+
+    [Fact]
     public void a_monthly_cancellation_moves_within_its_month()
     {
         WeeklyTimes before = new([On(2) with { OfMonth = WeekOfMonth.First }], [new(Day(2), null, [])]);
