@@ -120,8 +120,13 @@ internal sealed class PlacedActivity
                 return false;
             }
 
-            var isWithheld = LinkedOffering?.Facts.Place is { Town: not null, Address: null };
-            return isWithheld ? !CentrePremisesMatching.HasStreetBesidesRooms(line) : line == DisplayedPlace.Town;
+            if (LinkedOffering is null)
+            {
+                return line == DisplayedPlace.Town;
+            }
+
+            var isWithheld = LinkedOffering.Facts.Place is { Town: not null, Address: null };
+            return isWithheld && !CentrePremisesMatching.HasStreetBesidesRooms(line);
         }
     }
 

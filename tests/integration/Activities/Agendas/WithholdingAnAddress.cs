@@ -105,6 +105,17 @@ public sealed class WithholdingAnAddress(RunningGateway gateway) : IAsyncLifetim
         Assert.Contains(OnContact, await ReadPublicly($"/calendars/appointments/{id}.ics"), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task a_date_with_only_a_town_does_not_call_a_published_address_withheld()
+    {
+        var date = await PublishDate(Day(1));
+        await Staff.Patch(date, new { place = "Hamar" }, IfMatch.Any).IsStatus(200);
+
+        using var visitor = await gateway.Visit($"/aktiviteter/{date.Split('/')[^1]}");
+
+        visitor.ShowsNo(OnContact);
+    }
+
     private async Task AssertShowsOnlyTown(string date)
     {
         var id = date.Split('/')[^1];
