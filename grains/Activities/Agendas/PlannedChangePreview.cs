@@ -1,4 +1,5 @@
 using NetworkBackend.Offerings;
+using NetworkBackend.OpeningHours;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
@@ -36,7 +37,8 @@ internal static class PlannedChangePreview
         if (planned.Offering is not null)
         {
             var price = planned.Price is null ? before.Price : PriceComparison.KeepOnlyAmounts(planned.Price);
-            var moved = changed.WithCancellationsMoved(before.Times!, today);
+            var context = ContextOfSaving(planned, sources, offering);
+            var moved = changed.WithCancellationsMoved(before.Times!, today, context.KeepsCancellationOn);
             after = after with { Times = moved.WithOrphanedDatesDisabled(before.Times!, today), Price = price };
         }
 
@@ -51,6 +53,15 @@ internal static class PlannedChangePreview
         }
 
         return new(planned.Centre, planned.Offering, before, after) { NewPlace = planned.Place };
+    }
+
+    /// <summary>Has the centres whose closings keep a cancellation on its day.</summary>
+    private static OfferingContext ContextOfSaving(PlannedChange planned, AgendaSources sources, OfferingView? offering)
+    {
+        var location = planned.Place?.Location ?? offering?.Facts.Place.Location;
+        OrganisationId[] ids = [planned.Centre, location?.Centre ?? planned.Centre];
+        var centres = ids.Select(it => sources.CentresById.GetValueOrDefault(it)).OfType<CentreWithHours>();
+        return new(offering?.Facts, MayNameNetworks: true, VenueCentre: null) { Centres = [.. centres] };
     }
 
     /// <summary>The facts of now with all times, because new exceptions are compared with the usual ones.</summary>

@@ -88,6 +88,18 @@ public class FollowingAnOffering
         Assert.Single(decision.Events.OfType<ParticipantsNotified>());
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public void a_preview_moves_a_cancellation_unless_the_centre_is_closed_on_its_day(bool isClosed)
+    {
+        var centre = Facts(isClosed ? Without(15) : tuesdays).AsCentreWithHours();
+        var offering = Facts(Without(15)).AsOffering(group);
+        PlannedChange planned = new(Sagatun, group, Without(15) with { Times = Week("Wed 18-20").Times });
+
+        var change = PlannedChangePreview.ToWatchedChange(planned, new([centre], [], []), offering, Day(1));
+
+        Assert.Equal(!isClosed, change!.After!.Times!.IsClosedOn(Day(16)));
+    }
+
     [Fact]
     public void a_cancellation_by_staff_does_not_end_when_the_date_returns()
     {
