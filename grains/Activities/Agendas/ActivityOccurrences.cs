@@ -125,8 +125,7 @@ internal sealed class PlacedActivity
                 return line == DisplayedPlace.Town;
             }
 
-            var isWithheld = LinkedOffering.Facts.Place is { Town: not null, Address: null };
-            return isWithheld && !CentrePremisesMatching.HasStreetBesidesRooms(line);
+            return LinkedOffering.Facts.Place.IsAddressWithheld && !CentrePremisesMatching.HasStreetBesidesRooms(line);
         }
     }
 

@@ -109,7 +109,7 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     {
         var paused = resource == Offering ? await agenda.LoadPausedOfferings(ids, cancellation) : [];
         return paused
-            .Where(it => it.Facts.Place is { Town: not null, Address: null })
+            .Where(it => it.Facts.Place.IsAddressWithheld)
             .ToDictionary(it => it.Id.Value, it => it.Facts.Place.ToWatchedPlace());
     }
 

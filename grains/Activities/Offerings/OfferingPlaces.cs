@@ -9,6 +9,12 @@ namespace NetworkBackend.Offerings;
 /// </summary>
 internal static class OfferingPlaces
 {
+    extension(OfferingPlace place)
+    {
+        /// <summary>True if it is in a town, and people get its address only when they make contact.</summary>
+        public bool IsAddressWithheld => place is { Town: not null, Address: null };
+    }
+
     /// <summary>
     /// The place to store. Another address alone takes it away from its centre's premises, as programs of earlier
     /// releases expect.

@@ -33,7 +33,7 @@ internal sealed record FollowedPlace(string? Line, Location? Location, ActivityF
         var shown = change.After.IsForMembers && !staysUnlisted ? place with { Venue = null, Address = null } : place;
         var keepsAddress = before.Address == after.Address;
         var location = place.Location ?? (keepsAddress ? activity.Facts.Profile.Location : null);
-        var hasNoStreet = shown is { Town: not null, Address: null } && location?.Centre is null;
+        var hasNoStreet = shown.IsAddressWithheld && location?.Centre is null;
         return new(shown.ToActivityLine(), location, FormatAt(place, activity.Format))
         {
             IsWithheld = hasNoStreet && (shown.Venue is null || !keepsAddress),

@@ -1,4 +1,5 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Activities;
 
@@ -13,7 +14,7 @@ internal static class WithheldAddress
     /// <summary>True if an offering stops saying where in its town it meets.</summary>
     public static bool BeginsWith(WatchedChange change)
     {
-        if (change is not { Before.Place: { } before, NewPlace: { Town: not null, Address: null } after })
+        if (change is not { Before.Place: { } before, NewPlace: { IsAddressWithheld: true } after })
         {
             return false;
         }

@@ -16,7 +16,7 @@ internal sealed record ProgrammeItem(string Id, CalendarFacts Facts)
 
     /// <summary>True if it is elsewhere, and people get its address only when they make contact.</summary>
     public bool WithholdsAddress =>
-        Offering?.Facts.Place is { Town: not null, Address: null } place && place.Location?.Kind != LocationKind.House;
+        Offering?.Facts.Place is { IsAddressWithheld: true } place && place.Location?.Kind != LocationKind.House;
 
     /// <summary>The day on which an activity ends; null for an offering.</summary>
     public DateOnly? LastDay => Facts.Dates is [var date] ? LastDayOf(date.Ends) : null;

@@ -92,7 +92,7 @@ internal static class WantedOfferingFields
 
     /// <summary>True if people get the stored address on contact, and the sender has not asked to change that.</summary>
     private static bool WithholdsAddress(OfferingPlace stored, WantedOffering wanted) =>
-        stored is { Town: not null, Address: null } && !wanted.RevealsAddress;
+        stored.IsAddressWithheld && !wanted.RevealsAddress;
 
     private static bool WithholdsVenue(OfferingPlace stored, WantedOffering wanted) =>
         wanted.Place is { IsUnreviewed: true, Venue.Length: > 0 }
