@@ -58,6 +58,8 @@ public class FollowingThePlaceOfAnOffering
 
     [Theory]
     [InlineData("Kafeen, Storgata 1, Hamar", "Hamar"), InlineData("Parkgata 2, Hamar", "Parkgata 2, Hamar")]
+    [InlineData("Storgata 1 (inngang bak), Hamar", "Hamar"), InlineData("Kafeen i Storgata 1 i Hamar", "Hamar")]
+    [InlineData("Storgata 11, Hamar", "Storgata 11, Hamar"), InlineData("Storgata 1B, Hamar", "Storgata 1B, Hamar")]
     public void a_place_of_its_own_goes_only_if_it_has_the_withheld_street(string line, string expected)
     {
         var activity = WithSeat(line, Location.Elsewhere);
@@ -87,6 +89,23 @@ public class FollowingThePlaceOfAnOffering
         Assert.Equal("Hamar", hidden.Facts!.Profile.Place);
         Assert.All(hidden.CourseHistory!.Held, it => Assert.Null(it.Place));
         Assert.Empty(withholding.Decide(hidden, Starts.AddDays(30)).Events);
+    }
+
+    [Fact]
+    public void a_coming_date_loses_a_withheld_address_during_a_restore()
+    {
+        var change = Move(library, library with { Venue = null, Address = null });
+        PreparedWatchedChange withholding = new(
+            change,
+            VenueLookup.None,
+            new DroppedDays([], 0),
+            IsDuringRestore: true
+        );
+
+        var hidden = date.After(withholding.Decide(date, Noon));
+
+        Assert.Equal("Hamar", hidden.Facts!.Profile.Place);
+        Assert.Empty(withholding.Decide(hidden, Noon).Events);
     }
 
     [Fact]
