@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Agendas;
-using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Offerings.Desk;
 using static NetworkBackend.Tests.Offerings.Desk.ListDesk;
 
