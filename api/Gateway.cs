@@ -26,7 +26,6 @@ using NetworkBackend.Api.WebSub;
 using NetworkBackend.Changes;
 using NetworkBackend.Files;
 using NetworkBackend.Pictures;
-using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Web;
 using NetworkBackend.Web.Layout;
 
@@ -133,7 +132,7 @@ internal static class Gateway
         app.UseMiddleware<OutageMiddleware>();
         app.UseMiddleware<DeskSessionMiddleware>();
         app.UseMiddleware<AdmissionMiddleware>();
-        if (app.Services.GetService<SiloSettings>() is { HoldPath: not null, Cluster: null })
+        if (app.Services.GetService<DataHold>() is not null)
         {
             app.UseMiddleware<HoldMiddleware>();
         }

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Connections;
 using NetworkBackend.Api.Files.Reading;
+using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Api.Start.Tls;
 using NetworkBackend.Api.Start.Warming;
@@ -79,6 +80,11 @@ internal static class ProcessStartup
             builder.Services.AddHostedService<UrgentTroubleRecorder>();
             builder.Services.AddSingleton<CopiedErasuresWatch>();
             builder.Services.AddHostedService(it => it.GetRequiredService<CopiedErasuresWatch>());
+        }
+
+        if (options is { HasSilo: true, Silo: { HoldPath: not null, Cluster: null } silo })
+        {
+            builder.Services.AddSingleton(new DataHold(() => silo.IsHeldBack));
         }
 
         if (options.ImportWordpress is not null)

@@ -1,5 +1,4 @@
 using NetworkBackend.Api.Http.Auth;
-using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Api.Site.Outages;
 
@@ -7,11 +6,11 @@ namespace NetworkBackend.Api.Site.Outages;
 /// Answers as during an outage until the machine is compared with its copy, because a snapshot would show what people
 /// have erased since. The pages with opening hours have nothing of that kind, and the operator can use the API.
 /// </summary>
-internal sealed class HoldMiddleware(RequestDelegate next, SiloSettings settings, OutagePages pages)
+internal sealed class HoldMiddleware(RequestDelegate next, DataHold hold, OutagePages pages)
 {
     public Task InvokeAsync(HttpContext http)
     {
-        if (!settings.IsHeldBack || IsExempt(http))
+        if (!hold.IsOn() || IsExempt(http))
         {
             return next(http);
         }

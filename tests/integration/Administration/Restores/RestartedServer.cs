@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Notifications;
 using NetworkBackend.Shared.Deadlines;
@@ -280,6 +281,9 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
             };
 
         protected override void Add(IServiceCollection services) =>
-            services.AddSingleton(clock).AddSingleton(ClockLimits.Default);
+            services
+                .AddSingleton(clock)
+                .AddSingleton(ClockLimits.Default)
+                .AddSingleton(it => new DataHold(() => it.GetRequiredService<SiloSettings>().IsHeldBack));
     }
 }
