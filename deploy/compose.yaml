@@ -11,7 +11,7 @@ x-hardened: &hardened
 
 x-program: &program
   <<: *hardened
-  image: network-backend:0.15.0
+  image: network-backend:0.16.0
   pull_policy: never
   # The operator's settings. An upgrade replaces compose.yaml, and leaves that file alone.
   env_file: [{ path: ./secrets/environment, required: false }]

@@ -31,7 +31,7 @@ spec:
           labelSelector: { matchLabels: { app: gateway } }
       containers:
         - name: gateway
-          image: network-backend:0.15.0
+          image: network-backend:0.16.0
           env:
             # 768 MiB. The rest of the limit has room for the reader of files: at the limit, Kubernetes ends the whole container.
             - { name: DOTNET_GCHeapHardLimit, value: "0x30000000" }

@@ -5,4 +5,4 @@ namespace: network
 resources: [namespace.yaml, silos.yaml, gateways.yaml, policies.yaml]
 images:
   - name: network-backend
-    newTag: 0.15.0
+    newTag: 0.16.0

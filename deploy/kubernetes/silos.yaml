@@ -38,7 +38,7 @@ spec:
       # Has no time limit, unlike a start: rebuilding a large read model can take long.
       initContainers:
         - name: prepare
-          image: network-backend:0.15.0
+          image: network-backend:0.16.0
           env:
             - { name: NETWORK_PREPARE, value: "true" }
             - { name: NETWORK_ROLE, value: silo }
@@ -58,7 +58,7 @@ spec:
             - { name: secrets, mountPath: /etc/network-backend, readOnly: true }
       containers:
         - name: silo
-          image: network-backend:0.15.0
+          image: network-backend:0.16.0
           env:
             - { name: NETWORK_ROLE, value: silo }
             - { name: NETWORK_EMPTY, value: "true" }
