@@ -7,17 +7,7 @@ namespace NetworkBackend.Tests.Releases.Promises;
 public class BreakingNobody
 {
     /// <summary>The breaks that have an upgrade step, in one operation or in whichever has them.</summary>
-    private static readonly string[] announced =
-    [
-        // The timetable could abandon a text, or leave refusals out of the letter.
-        "POST /v1/consultations/{}/response/freeze: is gone",
-        "POST /v1/consultations/{}/response/signing/end: is gone",
-        // The server described them, but never sent them.
-        "202 is not answered any more",
-        ".pending is not there any more",
-        // A person confirms the findings of personal data in it.
-        "POST /v1/activities/{}/report: a body is taken now",
-    ];
+    private static readonly string[] announced = [];
 
     [Fact]
     public async Task the_openapi_description_has_no_unannounced_breaking_change_since_the_last_release()
