@@ -148,6 +148,7 @@ need_tools
 need_sdk
 stop_on_signals
 lock_folder
+has_lock=yes
 check_port "$port"
 build
 umask 077

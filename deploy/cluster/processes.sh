@@ -8,6 +8,9 @@ declare -A pids=() signals=() log_starts=()
 # The process group of a step that the script waits for, and whether SIGUSR1 has asked for processes that have ended.
 job='' is_asked=''
 
+# Set once this script has the lock that its processes inherit.
+has_lock=''
+
 need_tools() {
   if ! hash flock setsid 2>/dev/null || ! setpriv --pdeathsig TERM true 2>/dev/null; then
     refuse "This needs flock, setsid and setpriv of util-linux 2.33 or later: install it (apt install util-linux)."
@@ -117,6 +120,13 @@ stop() {
   done
 } 2>/dev/null
 
+# Waits for all that still hold the lock: the children of a stopped step, and a step that a signal met before its id was noted.
+await_remaining_processes() {
+  [ -n "$has_lock" ] || return 0
+  exec 9<&-
+  flock -w 20 "$home/processes.lock" true
+}
+
 # Each stops before what it needs. Nothing interrupts this, also not a terminal that is gone.
 stop_all() {
   set +e
@@ -125,11 +135,12 @@ stop_all() {
     kill -- "-$job" 2>/dev/null || kill "$job" 2>/dev/null
     wait "$job" 2>/dev/null
   fi
-  if [ "${#pids[@]}" = 0 ]; then return; fi
+  if [ "${#pids[@]}" = 0 ]; then await_remaining_processes; return 0; fi
   echo "Stopping …" 2>/dev/null
   stop gateway-1 gateway-2
   stop silo-1 silo-2 silo-3
   stop postgres
+  await_remaining_processes
   echo "Stopped. The data is in '$data'." 2>/dev/null
   return 0
 }
