@@ -20,7 +20,7 @@ internal static class MovedCancellations
             from successor in FindSuccessors(day, before, times)
             where successor >= today
             select (Day: day, Successor: successor);
-        var moved = moves.Aggregate(times, (week, move) => Move(week, move.Successor, before, move.Day));
+        var moved = moves.Aggregate(times, (week, move) => MoveCancellation(week, move.Successor, before, move.Day));
         return KeepEarlierMoves(moved, before, today);
     }
 
@@ -93,7 +93,7 @@ internal static class MovedCancellations
     private static bool IsOnlyIn(WeeklyTimes one, WeeklyTimes other, DateOnly day) =>
         !one.UsualTimesOn(day).IsEmpty && other.UsualTimesOn(day).IsEmpty;
 
-    private static WeeklyTimes Move(WeeklyTimes week, DateOnly day, WeeklyTimes before, DateOnly formerDay)
+    private static WeeklyTimes MoveCancellation(WeeklyTimes week, DateOnly day, WeeklyTimes before, DateOnly formerDay)
     {
         var cancelled = Cancel(week, day, before, formerDay);
         return cancelled == week ? week : cancelled.Without(formerDay);

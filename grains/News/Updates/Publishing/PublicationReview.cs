@@ -9,7 +9,7 @@ internal sealed record PublicationReview(Update Checked, bool HasFindings)
     /// Refuses a decision that would make findings public, now or at a scheduled time. Refuses with
     /// <see cref="UpdateRefusals.WrittenMeanwhile"/> if the check must be repeated.
     /// </summary>
-    public Decision<UpdateEvent> Guard(Update before, Decision<UpdateEvent> decision)
+    public Decision<UpdateEvent> RefuseOpenFindings(Update before, Decision<UpdateEvent> decision)
     {
         if (decision.Events.IsEmpty || !before.With(decision.Events).WasPublishedOrIsScheduled)
         {

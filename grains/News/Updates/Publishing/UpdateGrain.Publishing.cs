@@ -79,7 +79,11 @@ internal sealed partial class UpdateGrain : IUpdatePublishing
         {
             var draft = Committed;
             PublicationReview review = new(draft, await HasFindingsAsDraft(draft, cancellation));
-            var outcome = await Execute(command, (it, viewer) => review.Guard(it, decide(it, viewer)), cancellation);
+            var outcome = await Execute(
+                command,
+                (it, viewer) => review.RefuseOpenFindings(it, decide(it, viewer)),
+                cancellation
+            );
             return outcome.ToAttemptOutdatedOnConflict(UpdateRefusals.WrittenMeanwhile);
         }
     }

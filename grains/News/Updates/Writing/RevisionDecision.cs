@@ -40,7 +40,7 @@ internal sealed record RevisionDecision(Update UpdateWhenPrepared, MergedContent
         var revision = MirrorOrImportRevision is { } post
             ? ReviseFromPost(update, viewer, post, now)
             : Revise(update, viewer, now);
-        revision = Review?.Guard(update, revision) ?? revision;
+        revision = Review?.RefuseOpenFindings(update, revision) ?? revision;
         return WithReplacedFilesErased(revision.Storing(Content.TextsToStore));
     }
 
