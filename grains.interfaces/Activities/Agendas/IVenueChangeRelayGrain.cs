@@ -30,6 +30,13 @@ public sealed partial record WatchedFacts(
     /// <summary>The offering's place; null for a house, and in facts that an earlier release has stored.</summary>
     [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public WatchedPlace? Place { get; init; }
+
+    /// <summary>
+    /// A digest of each street and number in the offering's place, whatever its spelling, separated by spaces; null for
+    /// none.
+    /// </summary>
+    [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Streets { get; init; }
 }
 
 /// <summary>Identifies an offering's place without keeping its texts, which staff may erase.</summary>

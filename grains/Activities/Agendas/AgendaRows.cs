@@ -77,11 +77,15 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         return LoadOfferings(RestrictToIds(Query, "o.id", ids), cancellation);
     }
 
-    /// <summary>The offerings that take a break, of any audience.</summary>
-    public Task<ImmutableArray<OfferingView>> LoadPausedOfferings(
+    /// <summary>The offerings that take a break or have ended, of any audience.</summary>
+    public Task<ImmutableArray<OfferingView>> LoadPausedOrEndedOfferings(
         IReadOnlyCollection<string>? ids,
         CancellationToken cancellation
-    ) => LoadOfferings(RestrictToIds($"{Offerings} WHERE o.state = 'Paused'", "o.id", ids), cancellation);
+    )
+    {
+        const string Query = $"{Offerings} WHERE (o.state IN ('Paused', 'Ended') OR o.state_before_private = 'Paused')";
+        return LoadOfferings(RestrictToIds(Query, "o.id", ids), cancellation);
+    }
 
     /// <summary>The offerings with dropped dates that have not passed, in any state.</summary>
     public async Task<ImmutableArray<PlacedOffering>> LoadOfferingsWithDroppedDates(

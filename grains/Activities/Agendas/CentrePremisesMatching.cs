@@ -54,8 +54,11 @@ internal static partial class CentrePremisesMatching
     public static bool ContainsStreetAndNumber(string line) => NormalisedStreetAddressesIn(line).Any();
 
     /// <summary>The same, but "høringssal 1" and "Auditorium 2" do not count.</summary>
-    public static bool HasStreetBesidesRooms(string line) =>
-        NormalisedStreetAddressesIn(line).Any(it => !NumberedRoomPattern().IsMatch(it));
+    public static bool HasStreetBesidesRooms(string line) => StreetsBesidesRooms(line).Any();
+
+    /// <summary>Each street with its number, in one spelling. Numbered rooms are left out.</summary>
+    public static IEnumerable<string> StreetsBesidesRooms(string line) =>
+        NormalisedStreetAddressesIn(line).Where(it => !NumberedRoomPattern().IsMatch(it));
 
     /// <summary>True if a name follows the street, as in "Nyhavn 17, København". That may be a town abroad.</summary>
     public static bool EndsWithPossibleTown(string line) => NameAfterCommaPattern().IsMatch(line);

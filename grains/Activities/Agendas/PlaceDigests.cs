@@ -9,6 +9,12 @@ internal static partial class PlaceDigests
 {
     private const int DigestLength = 12;
 
+    public static WatchedFacts WithPlace(this WatchedFacts facts, OfferingPlace place)
+    {
+        var streets = string.Join(' ', DigestsOfStreets($"{place.Venue},{place.Address}"));
+        return facts with { Place = place.ToWatchedPlace(), Streets = streets.Length == 0 ? null : streets };
+    }
+
     public static WatchedPlace ToWatchedPlace(this OfferingPlace place) =>
         new(
             string.Join(' ', DigestsOfParts(place.Venue)),
@@ -24,22 +30,16 @@ internal static partial class PlaceDigests
     /// <summary>True if it has an address besides its town.</summary>
     public static bool HasStreet(this WatchedPlace place) => place.Address.Split(' ').Length > 1;
 
-    /// <summary>True if a line has the street and number of the place, whatever else it says.</summary>
-    public static bool HasStreetOf(this WatchedPlace place, string? line)
+    /// <summary>True if a line has a street and number that the offering no longer names, whatever else it says.</summary>
+    public static bool RemovesStreetIn(this WatchedChange change, string? line)
     {
-        var streets = (line ?? "").Split(',').SelectMany(PhrasesIn).Where(CentrePremisesMatching.HasStreetBesidesRooms);
-        return streets.SelectMany(DigestsOfParts).Intersect(place.Address.Split(' ')).Any();
+        var before = change.Before?.Streets?.Split(' ') ?? [];
+        var after = change.After?.Streets?.Split(' ') ?? [];
+        return before.Except(after).Intersect(DigestsOfStreets(line ?? "")).Any();
     }
 
-    /// <summary>Every run of whole words, because a digest cannot be searched for within a text.</summary>
-    private static IEnumerable<string> PhrasesIn(string part)
-    {
-        var words = WordOrSignPattern().Matches(part);
-        return from first in words
-            from last in words
-            where last.Index >= first.Index
-            select part[first.Index..(last.Index + last.Length)];
-    }
+    private static IEnumerable<string> DigestsOfStreets(string line) =>
+        CentrePremisesMatching.StreetsBesidesRooms(line).Distinct().Select(it => Digest.Of(it, DigestLength));
 
     private static IEnumerable<string> DigestsOfParts(string? line)
     {
@@ -50,7 +50,4 @@ internal static partial class PlaceDigests
 
     [GeneratedRegex(@"^\d{4}\s+")]
     private static partial Regex PostcodePattern();
-
-    [GeneratedRegex(@"\w+|\S")]
-    private static partial Regex WordOrSignPattern();
 }

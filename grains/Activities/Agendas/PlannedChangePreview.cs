@@ -49,7 +49,7 @@ internal static class PlannedChangePreview
 
         if (planned.Place is { } place)
         {
-            after = after with { Place = place.ToWatchedPlace() };
+            after = after.WithPlace(place);
         }
 
         return new(planned.Centre, planned.Offering, before, after) { NewPlace = planned.Place };

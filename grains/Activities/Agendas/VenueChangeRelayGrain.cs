@@ -2,7 +2,6 @@ using Microsoft.Extensions.Logging;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Deadlines;
 using NetworkBackend.Shared.Texts;
-using NetworkBackend.Weekly;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Agendas;
@@ -87,11 +86,10 @@ internal sealed partial class VenueChangeRelayGrain(
     private static WatchedFacts? ParseFacts(string json) =>
         json.Length == 0 ? null : JournalJson.Read<WatchedFacts>(json);
 
-    /// <summary>A paused or ended offering keeps its price, so that a rise is noticed when it returns.</summary>
-    /// <param name="withheld">Its place if that has no address. Any other new place waits until it returns.</param>
-    private static string FactsWhenGone(PropagatedSnapshot last, WatchedPlace? withheld) =>
+    /// <summary>The facts of a paused or ended offering. A centre that has closed down has none.</summary>
+    private static string FactsWhenGone(PropagatedSnapshot last, OfferingPlace? place) =>
         last.ResourceType == WatchedRows.Offering && ParseFacts(last.FactsJson) is { } facts
-            ? JournalJson.Write(facts with { Times = WeeklyTimes.None, Place = withheld ?? facts.Place })
+            ? JournalJson.Write(WatchedFactsConversion.FactsWhileOff(facts, place))
             : "";
 
     /// <summary>Identifies a change of address without keeping the old one, which staff may erase.</summary>
@@ -162,7 +160,7 @@ internal sealed partial class VenueChangeRelayGrain(
     {
         var stored = (await rows.LoadLastPropagated(resource, ids, cancellation)).ToDictionary(it => it.ResourceId);
         var current = await rows.LoadCurrentFacts(resource, ids, cancellation);
-        var withheld = await rows.LoadWithheldPlacesOfPaused(resource, ids, cancellation);
+        var places = await rows.LoadPlacesOfPausedOrEnded(resource, ids, cancellation);
         var isComplete = true;
         List<PropagatedSnapshot> changed = [];
         foreach (var id in stored.Keys.Union(current.Keys))
@@ -173,7 +171,7 @@ internal sealed partial class VenueChangeRelayGrain(
                 // since.
                 var last = stored.GetValueOrDefault(id) ?? new(resource, id);
                 var completed = await PropagateChange(last, last.PendingFactsJson ?? last.FactsJson, cancellation);
-                var facts = current.GetValueOrDefault(id) ?? FactsWhenGone(completed, withheld.GetValueOrDefault(id));
+                var facts = current.GetValueOrDefault(id) ?? FactsWhenGone(completed, places.GetValueOrDefault(id));
                 var propagated = await PropagateChange(completed, facts, cancellation);
                 if (propagated != last)
                 {

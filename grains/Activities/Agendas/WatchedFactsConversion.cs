@@ -17,13 +17,33 @@ internal static class WatchedFactsConversion
             centre.Address
         );
 
-    public static WatchedFacts FactsOf(OfferingView offering) =>
-        new(offering.Owner, WithoutReasons(offering.Facts.Times))
+    public static WatchedFacts FactsOf(OfferingView offering)
+    {
+        WatchedFacts facts = new(offering.Owner, WithoutReasons(offering.Facts.Times))
         {
             Price = PriceComparison.KeepOnlyAmounts(offering.Facts.Price),
             IsForMembers = offering.Facts.MembersOf is [_, ..],
-            Place = offering.Facts.Place.ToWatchedPlace(),
         };
+        return facts.WithPlace(offering.Facts.Place);
+    }
+
+    /// <summary>
+    /// The facts of an offering that no longer takes place. It keeps its price, so that a rise is noticed when it returns.
+    /// A move waits until then too, but a withheld address does not.
+    /// </summary>
+    /// <param name="last">The facts that were last passed on.</param>
+    /// <param name="place">Its place now; null if unknown.</param>
+    public static WatchedFacts FactsWhileOff(WatchedFacts last, OfferingPlace? place)
+    {
+        var facts = last with { Times = WeeklyTimes.None };
+        if (place is null)
+        {
+            return facts;
+        }
+
+        var hasMoved = place.ToWatchedPlace() != last.Place;
+        return hasMoved && !place.IsAddressWithheld ? facts : facts.WithPlace(place);
+    }
 
     public static CentreWithHours AsCentreWithHours(this WatchedFacts facts)
     {

@@ -37,6 +37,9 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     /// </summary>
     public const string Correction = "correction";
 
+    /// <summary>Far longer than the minute between two polls. A new activation compares all offerings anyway.</summary>
+    private static readonly TimeSpan endedOfferingWatchTime = TimeSpan.FromHours(1);
+
     public async Task<long> LastChangeLogPosition(CancellationToken cancellation)
     {
         var positions = await readModel.Query(
@@ -48,7 +51,8 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     }
 
     /// <summary>
-    /// Includes what only the members of a network see, and all private offerings, whose changes are in no log.
+    /// Includes what only the members of a network see. The changes of private and ended offerings are in no log, so it
+    /// also includes all private ones, and the ended ones that have changed lately.
     /// </summary>
     public Task<ImmutableArray<string>> LoadChangedIds(string resource, long after, CancellationToken cancellation) =>
         readModel.Query(
@@ -57,6 +61,8 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
             UNION SELECT id FROM member_change
             WHERE network IN (SELECT id FROM network_row) AND seq > {after} AND resource || '' = {resource}
             UNION SELECT id FROM offering_row WHERE {resource} = 'offering' AND state_before_private IS NOT NULL
+            UNION SELECT id FROM offering_row
+            WHERE {resource} = 'offering' AND state = 'Ended' AND changed > {clock.Now() - endedOfferingWatchTime}
             """,
             row => row.Text("id"),
             cancellation
@@ -100,17 +106,15 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         return all.ToDictionary(it => it.Value, it => JournalJson.Write(it.Facts));
     }
 
-    /// <summary>The places of the paused offerings that withhold their address, by id.</summary>
-    public async Task<Dictionary<string, WatchedPlace>> LoadWithheldPlacesOfPaused(
+    /// <summary>The places of the paused and ended offerings, by id.</summary>
+    public async Task<Dictionary<string, OfferingPlace>> LoadPlacesOfPausedOrEnded(
         string resource,
         string[]? ids,
         CancellationToken cancellation
     )
     {
-        var paused = resource == Offering ? await agenda.LoadPausedOfferings(ids, cancellation) : [];
-        return paused
-            .Where(it => it.Facts.Place.IsAddressWithheld)
-            .ToDictionary(it => it.Id.Value, it => it.Facts.Place.ToWatchedPlace());
+        var offerings = resource == Offering ? await agenda.LoadPausedOrEndedOfferings(ids, cancellation) : [];
+        return offerings.ToDictionary(it => it.Id.Value, it => it.Facts.Place);
     }
 
     /// <summary>The names of the centres or members that have changed since their name was last passed on.</summary>

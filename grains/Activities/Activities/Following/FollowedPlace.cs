@@ -21,7 +21,7 @@ internal sealed record FollowedPlace(string? Line, Location? Location, ActivityF
 
         // A centre that moves takes its activities along, and their participants are notified of that.
         var staysInHouse = IsInHouseOf(placed, after) && before.Venue == after.Venue && place.Address is not null;
-        var hasWithheldStreet = WithheldAddress.BeginsWith(change) && before.HasStreetOf(placed.View.Profile.Place);
+        var hasWithheldStreet = WithheldAddress.BeginsWith(change) && change.RemovesStreetIn(placed.View.Profile.Place);
         if (staysInHouse || !(hasWithheldStreet || WasAt(placed, before, change.Centre)))
         {
             return null;

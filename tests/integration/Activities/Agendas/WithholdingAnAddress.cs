@@ -62,16 +62,42 @@ public sealed class WithholdingAnAddress(RunningGateway gateway) : IAsyncLifetim
         await AssertShowsOnlyTown(date);
     }
 
-    [Fact]
-    public async Task the_dates_of_a_paused_group_lose_the_address_at_once()
+    [Theory, InlineData("pause"), InlineData("end")]
+    public async Task the_dates_of_a_paused_or_ended_group_lose_the_address_at_once(string step)
     {
         string[] dates = [await PublishDate(lastWeek), await PublishDate(Day(1))];
-        await Staff.Post($"{_group}/pause", null, IfMatch.Any).IsStatus(200);
+        await Staff.Post($"{_group}/{step}", null, IfMatch.Any).IsStatus(200);
+        await CatchUp();
 
         await ChangeGroup(new { address = "" });
 
         await AssertShowsOnlyTown(dates[0]);
         await AssertShowsOnlyTown(dates[1]);
+    }
+
+    [Fact]
+    public async Task a_finished_date_keeps_its_place_until_the_texts_of_its_ended_group_are_erased()
+    {
+        var date = await PublishDate(lastWeek);
+        await Staff.Post($"{_group}/end", null, IfMatch.Any).IsStatus(200);
+        await CatchUp();
+        Assert.Equal(Place, (await gateway.Public.Get(date)).Text("place"));
+
+        await Staff.Post($"{_group}/redactions", new { reason = "Privat adresse" }, IfMatch.Any).IsStatus(200);
+        await CatchUp();
+
+        await AssertShowsOnlyTown(date);
+    }
+
+    [Fact]
+    public async Task a_date_with_only_the_street_loses_an_address_that_had_more_words()
+    {
+        await ChangeGroup(new { address = "Skjulvn. 7 inngang bak" });
+        var date = await PublishDate(Day(1));
+
+        await ChangeGroup(new { address = "" });
+
+        await AssertShowsOnlyTown(date);
     }
 
     [Fact]
@@ -164,6 +190,8 @@ public sealed class WithholdingAnAddress(RunningGateway gateway) : IAsyncLifetim
     private async Task ChangeGroup(object fields)
     {
         await Staff.Patch(_group, fields, IfMatch.Any).IsStatus(200);
-        await DependentItems.CatchUp(gateway.Services.GetRequiredService<IGrainFactory>());
+        await CatchUp();
     }
+
+    private Task CatchUp() => DependentItems.CatchUp(gateway.Services.GetRequiredService<IGrainFactory>());
 }

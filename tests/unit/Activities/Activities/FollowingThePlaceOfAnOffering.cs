@@ -69,6 +69,44 @@ public class FollowingThePlaceOfAnOffering
         Assert.Equal(expected, followed.Facts!.Profile.Place);
     }
 
+    [Theory]
+    [InlineData(null, "Skjulveien 7 inngang bak", "Skjulveien 7, Hamar")]
+    [InlineData(null, "Skjulveien 7 (2. etasje)", "Kjøkkenet, skjulveien 7")]
+    [InlineData(null, "Bakgården i Skjulveien 7", "Skjulveien 7")]
+    [InlineData(null, "Skjulveien 7 B", "Skjulvn. 7b, Hamar")]
+    [InlineData(null, "Skjulvegen 7", "Stua i Skjulveien 7")]
+    [InlineData("Leiligheten i Skjulveien 7", null, "Skjulveien 7, Hamar")]
+    public void a_withheld_street_leaves_a_date_that_spells_the_address_otherwise(
+        string? venue,
+        string? address,
+        string line
+    )
+    {
+        var activity = WithSeat(line, Location.Elsewhere);
+        var before = library with { Venue = venue, Address = address };
+
+        var followed = activity.After(Decide(activity, Move(before, before with { Venue = null, Address = null })));
+
+        Assert.Equal("Hamar", followed.Facts!.Profile.Place);
+    }
+
+    [Fact]
+    public void adding_the_streets_to_facts_of_an_earlier_release_changes_no_date()
+    {
+        var activity = WithSeat("Biblioteket, Storgata 1", Location.Elsewhere);
+        WatchedChange change = new(Sagatun, group, Facts(library) with { Streets = null }, Facts(library));
+
+        Assert.Empty(Decide(activity, change).Events);
+    }
+
+    [Fact]
+    public void a_paused_offering_of_an_earlier_release_gets_its_streets()
+    {
+        var earlier = Facts(library) with { Streets = null };
+
+        Assert.Equal(Facts(library).Streets, WatchedFactsConversion.FactsWhileOff(earlier, library).Streets);
+    }
+
     [Fact]
     public void a_finished_course_loses_the_places_of_all_its_days_once_and_notifies_nobody()
     {
@@ -211,7 +249,7 @@ public class FollowingThePlaceOfAnOffering
             new(new Moment(starts, Local: null), new Moment(starts.AddHours(2), Local: null), "Kveld", null, null, []);
     }
 
-    private static WatchedFacts Facts(OfferingPlace place) => new(Sagatun, tuesdays) { Place = place.ToWatchedPlace() };
+    private static WatchedFacts Facts(OfferingPlace place) => new WatchedFacts(Sagatun, tuesdays).WithPlace(place);
 
     private static WatchedChange Move(OfferingPlace from, OfferingPlace to) =>
         new(Sagatun, group, Facts(from), Facts(to)) { NewPlace = to };
