@@ -32,8 +32,7 @@ public sealed partial record WatchedFacts(
     public WatchedPlace? Place { get; init; }
 
     /// <summary>
-    /// A digest of each street and number in the offering's place, whatever its spelling, separated by spaces; null for
-    /// none.
+    /// Digests of each street in the offering's place, with its number and without, separated by spaces; null for none.
     /// </summary>
     [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Streets { get; init; }

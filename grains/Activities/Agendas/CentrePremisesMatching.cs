@@ -54,11 +54,15 @@ internal static partial class CentrePremisesMatching
     public static bool ContainsStreetAndNumber(string line) => NormalisedStreetAddressesIn(line).Any();
 
     /// <summary>The same, but "høringssal 1" and "Auditorium 2" do not count.</summary>
-    public static bool HasStreetBesidesRooms(string line) => StreetsBesidesRooms(line).Any();
+    public static bool HasStreetBesidesRooms(string line) =>
+        NormalisedStreetAddressesIn(line).Any(it => !NumberedRoomPattern().IsMatch(it));
 
-    /// <summary>Each street with its number, in one spelling. Numbered rooms are left out.</summary>
-    public static IEnumerable<string> StreetsBesidesRooms(string line) =>
-        NormalisedStreetAddressesIn(line).Where(it => !NumberedRoomPattern().IsMatch(it));
+    /// <summary>False for a word such as "etasje", after which a number is no house number.</summary>
+    public static bool MayBeStreetName(string word) => HasStreetBesidesRooms($"{word} 1");
+
+    /// <summary>A street's name in one spelling: <c>Storgt.</c> and <c>storgata</c> are both <c>storg</c>.</summary>
+    public static string NormaliseStreetName(string name) =>
+        StreetSuffixPattern().Replace(LowerCaseLettersAndDigits(name), it => it.Value[..1]);
 
     /// <summary>True if a name follows the street, as in "Nyhavn 17, København". That may be a town abroad.</summary>
     public static bool EndsWithPossibleTown(string line) => NameAfterCommaPattern().IsMatch(line);
@@ -122,8 +126,7 @@ internal static partial class CentrePremisesMatching
         where
             street
                 is not ("rom" or "sal" or "etasje" or "postboks" or "pb" or "inngang" or "bygg" or "møterom" or "hus")
-        select StreetSuffixPattern().Replace(street, it => it.Value[..1])
-            + LowerCaseLettersAndDigits(match.Groups["number"].Value);
+        select NormaliseStreetName(street) + LowerCaseLettersAndDigits(match.Groups["number"].Value);
 
     private static string LowerCaseLettersAndDigits(string text) =>
         string.Concat(text.ToLowerInvariant().Where(char.IsLetterOrDigit));

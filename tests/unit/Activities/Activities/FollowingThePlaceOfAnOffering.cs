@@ -59,7 +59,7 @@ public class FollowingThePlaceOfAnOffering
     [Theory]
     [InlineData("Kafeen, Storgata 1, Hamar", "Hamar"), InlineData("Parkgata 2, Hamar", "Parkgata 2, Hamar")]
     [InlineData("Storgata 1 (inngang bak), Hamar", "Hamar"), InlineData("Kafeen i Storgata 1 i Hamar", "Hamar")]
-    [InlineData("Storgata 11, Hamar", "Storgata 11, Hamar"), InlineData("Storgata 1B, Hamar", "Storgata 1B, Hamar")]
+    [InlineData("Storgata 11, Hamar", "Storgata 11, Hamar"), InlineData("Storgata 1B, Hamar", "Hamar")]
     public void a_place_of_its_own_goes_only_if_it_has_the_withheld_street(string line, string expected)
     {
         var activity = WithSeat(line, Location.Elsewhere);
@@ -75,6 +75,13 @@ public class FollowingThePlaceOfAnOffering
     [InlineData(null, "Bakgården i Skjulveien 7", "Skjulveien 7")]
     [InlineData(null, "Skjulveien 7 B", "Skjulvn. 7b, Hamar")]
     [InlineData(null, "Skjulvegen 7", "Stua i Skjulveien 7")]
+    [InlineData(null, "Skjulveien 7", "Skjulveien nr. 7")]
+    [InlineData(null, "Skjulveien 7", "Skjulveien 7B")]
+    [InlineData(null, "Skjulveien 7", "Skjulveien, Hamar")]
+    [InlineData(null, "Olav Tryggvasons gate 12 B", "Olav Tryggvasons gt. 12")]
+    [InlineData(null, "Bjørkealléen 3", "Bjørkealleen 3")]
+    [InlineData(null, "Hemmeligveien 1024", "Stua, Hemmeligveien 1024")]
+    [InlineData(null, "Gamle Solgården", "Stua, Gamle Solgården, Hamar")]
     [InlineData("Leiligheten i Skjulveien 7", null, "Skjulveien 7, Hamar")]
     public void a_withheld_street_leaves_a_date_that_spells_the_address_otherwise(
         string? venue,
@@ -88,6 +95,20 @@ public class FollowingThePlaceOfAnOffering
         var followed = activity.After(Decide(activity, Move(before, before with { Venue = null, Address = null })));
 
         Assert.Equal("Hamar", followed.Facts!.Profile.Place);
+    }
+
+    [Theory]
+    [InlineData("Skjulveien 7", "Kinoen, Skjulveien 70, Hamar")]
+    [InlineData("Skjulveien 7, rom 2", "Kinoen, rom 2, Hamar")]
+    [InlineData("Kongens gate 2", "Dronningens gate 2, Hamar")]
+    [InlineData("Gamle Solgården", "Gamle rådhus, Hamar")]
+    [InlineData("Solgården Hamar", "Kinoen, Hamar")]
+    public void a_date_at_another_address_keeps_it_when_the_offering_withholds_its_own(string address, string line)
+    {
+        var activity = WithSeat(line, Location.Elsewhere);
+        var before = library with { Venue = null, Address = address };
+
+        Assert.Empty(Decide(activity, Move(before, before with { Address = null })).Events);
     }
 
     [Fact]
