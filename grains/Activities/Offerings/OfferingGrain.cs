@@ -2,6 +2,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Deadlines;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
@@ -323,7 +324,9 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        var prepared = await lookup.PrepareFacts(command.By, sent, cancellation);
+        var times = ProgramReasons.Screen(command, sent.Facts.Times, sent.StoredFacts?.Times);
+        var screened = sent with { Facts = sent.Facts with { Times = times } };
+        var prepared = await lookup.PrepareFacts(command.By, screened, cancellation);
         return prepared.Succeeded
             ? await Execute(command, it => decide(it, prepared.Value), cancellation)
             : prepared.Refusal;

@@ -1,6 +1,7 @@
 using NetworkBackend.Centres;
 using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Shared.Deadlines;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.OpeningHours;
@@ -30,6 +31,7 @@ internal sealed class HoursGrain(
         }
 
         var today = Today;
+        hours = hours with { Week = ProgramReasons.Screen(command, hours.Week, stored?.Week) };
         var complete = CentreOpeningHours.CompleteSentHours(hours, stored, Oslo.DayOf(ClockWatch.NowOrLastTrustedTime));
         HoursContext context = new(stored)
         {

@@ -13,7 +13,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
         CancellationToken cancellation
     )
     {
-        var prepared = await PrepareEdit(command.By, basedOn, change, change.Shape?.Reason ?? "", cancellation);
+        var prepared = await PrepareEdit(command, basedOn, change, change.Shape?.Reason ?? "", cancellation);
         if (!prepared.Succeeded)
         {
             return prepared.Refusal;
@@ -49,7 +49,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
     {
         var isEarlierReason = request.IsSentBack && request.Reason == await LoadReasonText(Committed, cancellation);
         var typedReason = isEarlierReason ? "" : request.Reason;
-        var prepared = await PrepareEdit(command.By, basedOn, request.Change, typedReason, cancellation);
+        var prepared = await PrepareEdit(command, basedOn, request.Change, typedReason, cancellation);
         if (!prepared.Succeeded)
         {
             return prepared.Refusal;
@@ -75,7 +75,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
         CancellationToken cancellation
     )
     {
-        var reason = ChangeReasons.Parse(change.Reason);
+        var reason = ChangeReasons.Parse(command, change.Reason);
         if (!reason.Succeeded)
         {
             return reason.Refusal;
@@ -135,24 +135,24 @@ internal sealed partial class ActivityGrain : IActivityEditing
 
     /// <summary>Looks up what an edit names. Its refusals also meet a repeated command.</summary>
     private async Task<Outcome<PreparedEdit>> PrepareEdit(
-        Caller by,
+        Command command,
         long? basedOn,
         ActivityChange change,
         string typedReason,
         CancellationToken cancellation
     )
     {
-        var reason = ChangeReasons.Parse(typedReason);
+        var reason = ChangeReasons.Parse(command, typedReason);
         var picture = change.Fields?.Picture ?? change.Profile?.Picture;
         var offering = change.Fields?.Offering ?? change.Profile?.Offering;
-        var refusal = reason.Refusal ?? await CheckPictureAndOffering(by, picture, offering, cancellation);
+        var refusal = reason.Refusal ?? await CheckPictureAndOffering(command.By, picture, offering, cancellation);
         if (refusal is not null)
         {
             return refusal;
         }
 
         change = PreparedEdit.FillOmitted(change, Committed.Facts?.Profile);
-        var (context, checks) = await LoadEditContext(by, change, cancellation);
+        var (context, checks) = await LoadEditContext(command.By, change, cancellation);
         return new PreparedEdit(basedOn, change, reason.Value!, context, checks);
     }
 

@@ -6,10 +6,10 @@ namespace NetworkBackend.Activities;
 /// <summary>The public reason for a change of format or schedule, as it is stored. Pure.</summary>
 internal static class ChangeReasons
 {
-    /// <summary>Normalises what somebody has typed. The result may be empty.</summary>
-    public static Outcome<StoredText> Parse(string typed)
+    /// <summary>Normalises what somebody has typed, and screens a program's. The result may be empty.</summary>
+    public static Outcome<StoredText> Parse(Command command, string typed)
     {
-        var (normalised, refusal) = NormalisedText.Normalise(typed);
+        var (normalised, refusal) = NormalisedText.Normalise(ProgramReasons.Screen(command, typed));
         return normalised is null ? refusal! : StoredTextFactory.FromBody(normalised.Text.Trim());
     }
 

@@ -86,7 +86,8 @@ internal sealed partial class ActivityGrain : IActivityReconciling
     {
         var profile = WantedActivityFields.All.ApplyAll(ActivityValues.Of(Committed), wanted).Profile;
         var isExplained = !string.IsNullOrWhiteSpace(wanted.Reason);
-        var reason = ChangeReasons.Parse(isExplained ? wanted.Reason! : ChangeReasons.GeneralIn(profile.Language));
+        var explanation = isExplained ? wanted.Reason! : ChangeReasons.GeneralIn(profile.Language);
+        var reason = ChangeReasons.Parse(command, explanation);
         if (!reason.Succeeded)
         {
             return reason.Refusal;

@@ -3,6 +3,7 @@ using NetworkBackend.Centres;
 using NetworkBackend.Formats.OsloTime;
 using NetworkBackend.Formats.Prose;
 using NetworkBackend.OpeningHours;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
@@ -20,6 +21,11 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
 
     public Task<Outcome<ClosingResult>> CloseDays(Command command, DayClosing closing, CancellationToken cancellation)
     {
+        if (closing.Reason is { } reason)
+        {
+            closing = closing with { Reason = ProgramReasons.Screen(command, reason) };
+        }
+
         AcceptedClosing accepted = new(command, closing, Reopening: null);
         return Execute(accepted, closing.BasedOn, () => CheckClosing(command.By, closing, cancellation), cancellation);
     }

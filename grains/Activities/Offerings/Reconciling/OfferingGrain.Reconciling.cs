@@ -1,4 +1,5 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Offerings;
 
@@ -12,6 +13,11 @@ internal sealed partial class OfferingGrain
         CancellationToken cancellation
     )
     {
+        // Before the comparison, which knows the sender's own dates by what is stored, including their reasons.
+        wanted = wanted with
+        {
+            Dates = wanted.Dates?.Select(it => ProgramReasons.Screen(command, it)).ToImmutableArray(),
+        };
         var current = await Read(cancellation);
         OfferingReconciler reconciler = new(Id, current.State, reconciliation, wanted, Now);
         if (reconciler.CheckCaller(command.By) is { } refusal)
