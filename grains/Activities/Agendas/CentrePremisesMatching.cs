@@ -57,8 +57,8 @@ internal static partial class CentrePremisesMatching
     public static bool HasStreetBesidesRooms(string line) =>
         NormalisedStreetAddressesIn(line).Any(it => !NumberedRoomPattern().IsMatch(it));
 
-    /// <summary>False for a word such as "etasje", after which a number is no house number.</summary>
-    public static bool MayBeStreetName(string word) => HasStreetBesidesRooms($"{word} 1");
+    /// <summary>True if a name in lower case ends in "gate" or "vei", in any spelling.</summary>
+    public static bool HasStreetSuffix(string name) => StreetSuffixPattern().IsMatch(name);
 
     /// <summary>A street's name in one spelling: <c>Storgt.</c> and <c>storgata</c> are both <c>storg</c>.</summary>
     public static string NormaliseStreetName(string name) =>

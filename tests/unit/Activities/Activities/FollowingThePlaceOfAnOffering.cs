@@ -82,6 +82,10 @@ public class FollowingThePlaceOfAnOffering
     [InlineData(null, "Bjørkealléen 3", "Bjørkealleen 3")]
     [InlineData(null, "Hemmeligveien 1024", "Stua, Hemmeligveien 1024")]
     [InlineData(null, "Gamle Solgården", "Stua, Gamle Solgården, Hamar")]
+    [InlineData(null, "Skjulveien 7", "Skjulveien 2317 Hamar")]
+    [InlineData(null, "Solgården, leilighet 3", "Stua, Solgården")]
+    [InlineData(null, "Gamle Solgården (inngang bak)", "Stua, Gamle Solgården")]
+    [InlineData(null, "Kjelleren, Torget 5", "Stua, Torget 5")]
     [InlineData("Leiligheten i Skjulveien 7", null, "Skjulveien 7, Hamar")]
     public void a_withheld_street_leaves_a_date_that_spells_the_address_otherwise(
         string? venue,
@@ -102,6 +106,12 @@ public class FollowingThePlaceOfAnOffering
     [InlineData("Skjulveien 7, rom 2", "Kinoen, rom 2, Hamar")]
     [InlineData("Kongens gate 2", "Dronningens gate 2, Hamar")]
     [InlineData("Gamle Solgården", "Gamle rådhus, Hamar")]
+    [InlineData("Skjulveien 7 i 2. etasje", "Kafeen i 2. etasje i Olavshallen")]
+    [InlineData("Skjulveien 7 Hamar 2317", "Kinoen, Prinsens gate 2, Hamar")]
+    [InlineData("Skjulveien 7B 2. etg", "Rådhuset, inngang B")]
+    [InlineData("Skjulveien 7, buss 3", "Bymarka, buss fra sentrum")]
+    [InlineData("Gamle Solgården (inngang bak)", "Parkeringen bak kinoen")]
+    [InlineData("Frivillighetens hus", "Litteraturens hus, Kongens gate 2")]
     [InlineData("Solgården Hamar", "Kinoen, Hamar")]
     public void a_date_at_another_address_keeps_it_when_the_offering_withholds_its_own(string address, string line)
     {
