@@ -17,9 +17,10 @@ internal sealed class FirstDayCorrection
 
     /// <param name="matches">The whole list.</param>
     /// <param name="chosenDay">The day in the form; null before staff have seen it.</param>
-    /// <param name="today">The day in Norway.</param>
-    public FirstDayCorrection(IEnumerable<ListMatch> matches, DateOnly? chosenDay, DateOnly today)
+    /// <param name="now">The time in Norway.</param>
+    public FirstDayCorrection(IEnumerable<ListMatch> matches, DateOnly? chosenDay, DateTime now)
     {
+        var today = DateOnly.FromDateTime(now);
         ListMatch[] groups = [.. matches.Where(it => it is { Group: not null, FirstRow.Date: null })];
         var hasNewTimes = groups.Any(it => WantedGroups.ForExisting(it, chosenDay ?? today).Times is not null);
         var correctable =
@@ -27,7 +28,8 @@ internal sealed class FirstDayCorrection
             where !hasNewTimes && match.Rows.All(it => it.HasTimes) && match.Times.From is null
             let firstDay = LatestTimeChanges.FirstDayOf(match.Group!.Facts.Times)
             where firstDay >= today.AddDays(-MaxDaysBack)
-            select KeyValuePair.Create(match, firstDay!.Value);
+            let appliesAlready = LatestTimeChanges.ApplyAlready(match.Group!.Facts.Times, now)
+            select KeyValuePair.Create(match, appliesAlready ? today : firstDay!.Value);
         _firstDays = new(correctable, ReferenceEqualityComparer.Instance);
         _today = today;
         _chosenDay = chosenDay ?? CurrentDay ?? today;
@@ -46,8 +48,7 @@ internal sealed class FirstDayCorrection
         }
 
         // The form shows one day. A group whose times begin on another has no part in its correction.
-        var shownDay = firstDay < _today ? _today : firstDay;
-        if (shownDay != CurrentDay)
+        if (firstDay != CurrentDay)
         {
             return wanted;
         }

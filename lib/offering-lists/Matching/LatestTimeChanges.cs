@@ -19,6 +19,17 @@ internal static class LatestTimeChanges
         return followsAtOnce ? afterEarlier : latest.Max(it => it.From);
     }
 
+    /// <summary>True if the latest times have begun, or wait for tomorrow only because a time has begun today.</summary>
+    /// <param name="now">The time in Norway.</param>
+    public static bool ApplyAlready(WeeklyTimes week, DateTime now)
+    {
+        var today = DateOnly.FromDateTime(now);
+        var hasBegunToday = week
+            .Times.Where(it => it.Until is null || it.Until >= today)
+            .Any(it => it.Days.Contains(today.DayOfWeek) && it.Starts <= TimeOnly.FromDateTime(now));
+        return FirstDayOf(week) <= (hasBegunToday ? today.AddDays(1) : today);
+    }
+
     /// <summary>All the times, with the earlier ones lasting until the day before another first day.</summary>
     public static ImmutableArray<WeeklyTime> MoveTo(WeeklyTimes week, DateOnly firstDay)
     {

@@ -40,6 +40,22 @@ public class CorrectingTheFirstDay
         Assert.True(WeeklyChanges.HaveSameDates(right, corrected, wrongDay.AddDays(-30)));
     }
 
+    [Theory]
+    [InlineData(15, 12, 16, true), InlineData(17, 12, 18, true), InlineData(16, 12, 16, true)]
+    [InlineData(17, 10, 18, false), InlineData(16, 12, 17, false), InlineData(17, 12, 19, false)]
+    public void new_times_apply_already_if_they_begin_as_soon_as_they_can(
+        int day,
+        int hour,
+        int firstDay,
+        bool expected
+    )
+    {
+        WeeklyTimes before = new([tuesdays], Exceptions: []);
+        var changed = WeeklyChanges.ChangeFrom(before, before with { Times = [thursdays] }, new(2026, 9, firstDay));
+
+        Assert.Equal(expected, LatestTimeChanges.ApplyAlready(changed, new DateTime(2026, 9, day, hour, 0, 0)));
+    }
+
     [Fact]
     public void times_that_have_never_changed_have_no_day_to_correct() =>
         Assert.Null(LatestTimeChanges.FirstDayOf(new([tuesdays], Exceptions: [], From: wrongDay)));

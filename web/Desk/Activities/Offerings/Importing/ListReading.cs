@@ -117,7 +117,7 @@ internal sealed class ListReading(IGrainFactory grains, DeskRequest request)
         var matches = matcher.Match(rows);
         var suggestedDay = WantedGroups.SuggestFirstDay(matches, Today);
         var chosenDay = request.HasField(ImportedList.TimesFromField) ? TimesFrom : null;
-        FirstDayCorrection correction = new(matches, chosenDay, Today);
+        FirstDayCorrection correction = new(matches, chosenDay, NorwegianDates.ToLocal(now));
         ListLines lines = new(request, list.SourceTextDigest, chosenDay ?? suggestedDay, correction, knownPlaces);
         var import = grains.OfferingImport(request.Organisation);
         var listed = await lines.Describe(matches, import, cancellation);
