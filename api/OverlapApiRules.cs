@@ -1,5 +1,6 @@
 using NetworkBackend.Api.Activities;
 using NetworkBackend.Api.Agendas;
+using NetworkBackend.Api.Agendas.Reconciling;
 using NetworkBackend.Api.Centres;
 using NetworkBackend.Api.Feeds;
 using NetworkBackend.Api.Http.Documents;
@@ -51,6 +52,28 @@ internal static class OverlapApiRules
             **Which to use.** Prefer [`POST …/remove`](/docs/updates#removeCoPublisher), which also takes an invitation
             back. Use this request only if a centre that has just accepted should stay. For an activity, the same step
             is [a `POST`](/docs/activities#uninviteOrganiser).
+            """
+        );
+
+    public static ApiRule PersonalDataInReasons =>
+        new(
+            [
+                ActivityOperations.ChangeActivity,
+                ActivityOperations.ReshapeActivity,
+                ExternalProgrammeOperations.PutActivity,
+                ExternalProgrammeOperations.PutOffering,
+                OfferingOperations.CreateOffering,
+                OfferingOperations.ChangeOffering,
+                OfferingOperations.PatchOffering,
+                OfferingOperations.PutOfferingDate,
+                OpeningHoursOperations.PutHours,
+                OpeningHoursOperations.PatchHours,
+                ClosingOperations.CloseDays,
+            ],
+            """
+            **Personal data.** Everybody can read a `reason`. One that
+            [may name somebody's illness or identity number](/docs/manual/api/conventions#personal-data-in-reasons) is
+            replaced by a general sentence, and the change still applies.
             """
         );
 

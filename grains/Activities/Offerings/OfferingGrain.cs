@@ -324,7 +324,8 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        var times = ProgramReasons.Screen(command, sent.Facts.Times, sent.StoredFacts?.Times);
+        var exceptions = ProgramReasons.Screen(command, sent.Facts.Times.Exceptions, sent.StoredFacts?.Times);
+        var times = sent.Facts.Times with { Exceptions = exceptions };
         var screened = sent with { Facts = sent.Facts with { Times = times } };
         var prepared = await lookup.PrepareFacts(command.By, screened, cancellation);
         return prepared.Succeeded

@@ -31,7 +31,8 @@ internal sealed class HoursGrain(
         }
 
         var today = Today;
-        hours = hours with { Week = ProgramReasons.Screen(command, hours.Week, stored?.Week) };
+        var exceptions = ProgramReasons.Screen(command, hours.Week.Exceptions, stored?.Week);
+        hours = hours with { Week = hours.Week with { Exceptions = exceptions } };
         var complete = CentreOpeningHours.CompleteSentHours(hours, stored, Oslo.DayOf(ClockWatch.NowOrLastTrustedTime));
         HoursContext context = new(stored)
         {

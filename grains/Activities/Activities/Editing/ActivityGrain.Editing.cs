@@ -75,7 +75,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
         CancellationToken cancellation
     )
     {
-        var reason = ChangeReasons.Parse(command, change.Reason);
+        var reason = ChangeReasons.Prepare(command, change.Reason);
         if (!reason.Succeeded)
         {
             return reason.Refusal;
@@ -142,7 +142,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
         CancellationToken cancellation
     )
     {
-        var reason = ChangeReasons.Parse(command, typedReason);
+        var reason = ChangeReasons.Prepare(command, typedReason);
         var picture = change.Fields?.Picture ?? change.Profile?.Picture;
         var offering = change.Fields?.Offering ?? change.Profile?.Offering;
         var refusal = reason.Refusal ?? await CheckPictureAndOffering(command.By, picture, offering, cancellation);

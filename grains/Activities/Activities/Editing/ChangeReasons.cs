@@ -7,7 +7,7 @@ namespace NetworkBackend.Activities;
 internal static class ChangeReasons
 {
     /// <summary>Normalises what somebody has typed, and screens a program's. The result may be empty.</summary>
-    public static Outcome<StoredText> Parse(Command command, string typed)
+    public static Outcome<StoredText> Prepare(Command command, string typed)
     {
         var (normalised, refusal) = NormalisedText.Normalise(ProgramReasons.Screen(command, typed));
         return normalised is null ? refusal! : StoredTextFactory.FromBody(normalised.Text.Trim());

@@ -87,7 +87,7 @@ internal sealed partial class ActivityGrain : IActivityReconciling
         var profile = WantedActivityFields.All.ApplyAll(ActivityValues.Of(Committed), wanted).Profile;
         var isExplained = !string.IsNullOrWhiteSpace(wanted.Reason);
         var explanation = isExplained ? wanted.Reason! : ChangeReasons.GeneralIn(profile.Language);
-        var reason = ChangeReasons.Parse(command, explanation);
+        var reason = ChangeReasons.Prepare(command, explanation);
         if (!reason.Succeeded)
         {
             return reason.Refusal;

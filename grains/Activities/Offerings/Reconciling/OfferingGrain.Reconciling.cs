@@ -13,11 +13,7 @@ internal sealed partial class OfferingGrain
         CancellationToken cancellation
     )
     {
-        // Before the comparison, which knows the sender's own dates by what is stored, including their reasons.
-        wanted = wanted with
-        {
-            Dates = wanted.Dates?.Select(it => ProgramReasons.Screen(command, it)).ToImmutableArray(),
-        };
+        wanted = await ScreenReasons(command, wanted, cancellation);
         var current = await Read(cancellation);
         OfferingReconciler reconciler = new(Id, current.State, reconciliation, wanted, Now);
         if (reconciler.CheckCaller(command.By) is { } refusal)
@@ -50,6 +46,24 @@ internal sealed partial class OfferingGrain
 
         OfferingReconciler reconciler = new(Id, Committed, reconciliation, wanted, Now);
         return reconciler.CheckCaller(by) ?? reconciler.Preview(stored, await HasSignUps(cancellation));
+    }
+
+    /// <summary>Comes before the comparison, which knows a sender's own dates also by their stored reasons.</summary>
+    private async Task<WantedOffering> ScreenReasons(
+        Command command,
+        WantedOffering wanted,
+        CancellationToken cancellation
+    )
+    {
+        var dates = wanted.Dates ?? [];
+        var areHarmless = ProgramReasons.Screen(command, dates, stored: null).SequenceEqual(dates);
+        if (areHarmless)
+        {
+            return wanted;
+        }
+
+        var stored = await LoadVisibleFacts(command.By, cancellation);
+        return wanted with { Dates = ProgramReasons.Screen(command, dates, stored?.Times) };
     }
 
     private async Task<Outcome<Reconciled>> CreateAsWanted(

@@ -1,4 +1,8 @@
+using System.Globalization;
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Offerings;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.PersonalData;
 
@@ -8,8 +12,8 @@ public sealed class GivingAPersonalReason(RunningGateway gateway) : IAsyncLifeti
 {
     private const string Illness = "Avlyst fordi Pål Håland er innlagt.";
     private const string General = "Ta kontakt hvis du lurer på noe.";
+    private const string Day = "2099-03-04";
 
-    private static readonly string day = $"{DateOnly.FromDateTime(TestClock.Now.UtcDateTime).AddDays(10):O}";
     private static readonly string[] week = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
     private static readonly object[] daily =
     [
@@ -60,7 +64,7 @@ public sealed class GivingAPersonalReason(RunningGateway gateway) : IAsyncLifeti
         await SendActivity("17:00", Illness).IsStatus(200);
         Assert.Equal(General, (await gateway.Public.Get(activity)).Text("reason"));
 
-        await _program.Patch(activity, new { starts = $"{day}T16:00", reason = Illness }, IfMatch.Any).IsStatus(200);
+        await _program.Patch(activity, new { starts = $"{Day}T16:00", reason = Illness }, IfMatch.Any).IsStatus(200);
         Assert.Equal(General, (await gateway.Public.Get(activity)).Text("reason"));
     }
 
@@ -69,7 +73,7 @@ public sealed class GivingAPersonalReason(RunningGateway gateway) : IAsyncLifeti
     {
         var offering = $"/v1/offerings/{(await SendOffering().IsStatus(201)).Text("id")}";
 
-        await _program.Put($"{offering}/dates/{day}", new { reason = Illness }, IfMatch.Any).IsStatus(200);
+        await _program.Put($"{offering}/dates/{Day}", new { reason = Illness }, IfMatch.Any).IsStatus(200);
 
         Assert.Equal([General], await ReadReasons(offering));
     }
@@ -77,7 +81,7 @@ public sealed class GivingAPersonalReason(RunningGateway gateway) : IAsyncLifeti
     [Fact]
     public async Task a_sender_can_repeat_and_take_back_a_cancellation_whose_reason_was_replaced()
     {
-        var cancelled = new { date = day, reason = Illness };
+        var cancelled = new { date = Day, reason = Illness };
         var offering = $"/v1/offerings/{(await SendOffering(cancelled).IsStatus(201)).Text("id")}";
         Assert.Equal([General], await ReadReasons(offering));
 
@@ -88,9 +92,24 @@ public sealed class GivingAPersonalReason(RunningGateway gateway) : IAsyncLifeti
     }
 
     [Fact]
+    public async Task a_calendars_reason_stays_also_when_a_program_sends_it_back()
+    {
+        var id = (await SendOffering().IsStatus(201)).Text("id");
+        var offering = gateway.Services.GetRequiredService<IGrainFactory>().Offering(new OfferingId(id));
+        Caller editor = new(Person: null, new OrganisationId(_centre), Role.Editor, Scopes: [], Key: null);
+        var date = DateOnly.Parse(Day, CultureInfo.InvariantCulture);
+        WeeklyException cancellation = new(date, Until: null, Times: [], Reason: Illness);
+        await offering.ChangeDate(Command.Internal(editor, $"calendar:{id}"), cancellation, CancellationToken.None);
+
+        await SendOffering(new { date = Day, reason = Illness }).IsStatus(200);
+
+        Assert.Equal([Illness], await ReadReasons($"/v1/offerings/{id}"));
+    }
+
+    [Fact]
     public async Task a_repeated_closing_closes_the_house_with_the_general_reason()
     {
-        var closing = new { date = day, reason = Illness };
+        var closing = new { date = Day, reason = Illness };
 
         await _program.Post($"{Hours}/close", closing).IsStatus(200);
         await _program.Post($"{Hours}/close", closing).IsStatus(200);
@@ -103,11 +122,10 @@ public sealed class GivingAPersonalReason(RunningGateway gateway) : IAsyncLifeti
     {
         using var staff = await Visitor.SignInAt(gateway, _centre);
         await staff.Open($"/desk/{_centre}/apningstider");
-        await staff.Press("Stengt", ("dag-fra", day), ("grunn", Illness));
+        await staff.Press("Stengt", ("dag-fra", Day), ("dag-til", Day), ("grunn", Illness));
         await staff.Press(staff.Page.QuerySelector("button.quiet[name]")!.TextContent.Trim());
         var stored = (await _program.Get(Hours)).Json.GetProperty("exceptions")[0];
-        var later = $"{DateOnly.FromDateTime(TestClock.Now.UtcDateTime).AddDays(20):O}";
-        object[] exceptions = [stored, new { date = later, reason = "Kari er syk" }];
+        object[] exceptions = [stored, new { date = "2099-03-11", reason = "Kari er syk" }];
 
         await _program.Patch(Hours, new { exceptions }, IfMatch.Any).IsStatus(200);
 
@@ -121,8 +139,8 @@ public sealed class GivingAPersonalReason(RunningGateway gateway) : IAsyncLifeti
             {
                 title = "Spillkveld",
                 place = "Hamar",
-                starts = $"{day}T{starts}",
-                ends = $"{day}T20:00",
+                starts = $"{Day}T{starts}",
+                ends = $"{Day}T20:00",
                 reason = reason ?? "",
             }
         );
