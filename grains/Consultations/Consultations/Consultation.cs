@@ -89,7 +89,7 @@ internal sealed partial record Consultation
     {
         // The network and the closed centres are checked last, for all steps together.
         var stepContext = ConsultationContext.None with { IsNationalCoordinator = context.IsNationalCoordinator };
-        var isLateImport = by.IsOperator && State == ConsultationState.Closed;
+        var isLateImport = by.IsOperator && State == ConsultationState.Closed && IsResponseOverdue(now);
         var opening = isLateImport ? Decision.AlreadySo : Open(by, now, stepContext);
         return opening
             .Then(events =>

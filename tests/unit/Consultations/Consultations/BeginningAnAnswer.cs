@@ -67,6 +67,20 @@ public class BeginningAnAnswer
         );
     }
 
+    [Theory, InlineData(false, ConsultationState.Open), InlineData(true, ConsultationState.Closed)]
+    public void an_operators_response_reopens_a_closed_consultation_unless_it_is_a_late_import(
+        bool isLate,
+        ConsultationState expected
+    )
+    {
+        var closed = Discovered.After(Discovered.Close(Editor(Kbt)));
+        var now = isLate ? Deadline.AddDays(1) : Noon;
+
+        var decision = closed.BeginResponse(Caller.System, response, NothingMissing, [Section(1, "Ja.")], now);
+
+        Assert.Equal(("yes", expected), (OutcomeCode(decision), closed.After(decision).State));
+    }
+
     [Theory]
     [InlineData("http://regjeringen.no/no/id1/?expand=horingsbrev#svar", null, true)]
     [InlineData("https://www.regjeringen.no/no/id2/", null, false)]
