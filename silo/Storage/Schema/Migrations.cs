@@ -23,7 +23,7 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<MigrationScr
     /// something that the previous release needs. That migration names the level in its first line, and the database
     /// then refuses older servers, also after a rollback.
     /// </summary>
-    public const int Form = 20;
+    public const int Form = 21;
 
     private static readonly TimeSpan between = TimeSpan.FromMilliseconds(100);
 
