@@ -32,10 +32,11 @@ show_built_projects() {
   done
 }
 
-# Builds the server into a folder. Compiling it to machine code would make the build half as long again, and save a second at each start.
+# Builds the server into a folder, optimised and without failure points. It is a Debug build, so that the tests can use most of it.
+# Machine code, and generated code that binds requests, would each cost the build far more than the second that they save at a start.
 publish_program() {
-  env "${short_lived[@]}" dotnet publish "$root/api/api.csproj" -c Release --use-current-runtime --self-contained false \
-    -p:RunAnalyzers=false -nodeReuse:false -v minimal -tl:off --nologo -o "$1" 2>&1
+  env "${short_lived[@]}" dotnet publish "$root/api/api.csproj" -c Debug --self-contained false \
+    -p:FailurePoints=without -p:Linter=without -p:EnableRequestDelegateGenerator=false -nodeReuse:false -v minimal -tl:off --nologo -o "$1" 2>&1
 }
 
 # Builds the server if there is no build, or its sources have changed.

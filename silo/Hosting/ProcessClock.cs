@@ -5,7 +5,7 @@ using System.Globalization;
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
-/// The clock of a server. Release builds always use the system's. In a test build, <c>NETWORK_CLOCK_STARTS</c> sets it
+/// The clock of a server. Users' builds always have the system's. In a test build, <c>NETWORK_CLOCK_STARTS</c> sets it
 /// to an instant at the start. <c>NETWORK_CLOCK_SHIFT</c> instead adds a time span to the system's clock, so that
 /// several processes agree.
 /// </summary>

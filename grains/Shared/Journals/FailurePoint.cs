@@ -7,7 +7,7 @@ namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
 /// Named places where a test build can crash, wait or fail. <c>NETWORK_FAILURE_POINT</c> selects one:
-/// <c>name:kill[:n]</c> at the n-th visit, <c>name:wait:milliseconds</c>, or <c>name:throw</c>. Release builds do not
+/// <c>name:kill[:n]</c> at the n-th visit, <c>name:wait:milliseconds</c>, or <c>name:throw</c>. Other builds do not
 /// contain them.
 /// </summary>
 internal static class FailurePoint

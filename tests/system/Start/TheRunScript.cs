@@ -1,23 +1,26 @@
 using System.Globalization;
 using System.Net;
+using NetworkBackend.Tests.Deploy;
 
 namespace NetworkBackend.Tests.Start;
 
+[Trait("Size", "long")]
 public class TheRunScript
 {
     private static readonly TimeSpan building = TimeSpan.FromMinutes(25);
 
-    [Fact, Trait("Size", "long")]
-    public async Task the_run_script_builds_the_server_only_on_the_first_run()
+    [Fact]
+    public async Task the_run_script_builds_a_working_server_without_failure_points_only_once()
     {
         await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
-        string[] switches = ["--port", "0", "--empty", "--data", database.Folder];
+        string[] switches = ["--port", "0", "--data", database.Folder];
         await using (var first = Server.StartScriptThatBuilds("run.sh", switches))
         {
             await first.WaitUntilStarted(building);
-            Assert.Equal(HttpStatusCode.OK, (await first.Client.GetAsync("/health/ready")).StatusCode);
-            Assert.Equal(0, await first.Stop());
+            await ServerForUsers.AssertServesReferenceAndPublishes(first);
         }
+
+        ServerForUsers.AssertHasNoFailurePoints(Path.Combine(Repository.Root, "artifacts", "server"));
 
         await using var second = Server.StartScriptThatBuilds("run.sh", switches);
         await second.WaitUntilStarted(building);
