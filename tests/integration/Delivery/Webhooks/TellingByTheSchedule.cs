@@ -32,7 +32,7 @@ public class TellingByTheSchedule
         TimeSpan.FromHours(24),
     ];
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task a_failing_delivery_is_tried_ten_times_on_schedule_and_then_the_webhook_is_disabled(
         DatabaseKind kind
     )
@@ -72,7 +72,7 @@ public class TellingByTheSchedule
         );
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task days_without_delivery_attempts_do_not_disable_a_webhook(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
@@ -95,7 +95,7 @@ public class TellingByTheSchedule
         Assert.Equal(WebhookState.Active, (await silo.Grains.Webhook(id).Get(editor, none)).Value!.State);
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task a_change_made_before_the_dispatcher_starts_is_delivered(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
@@ -108,7 +108,7 @@ public class TellingByTheSchedule
         Assert.Single(receiver.Told);
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task a_429_pauses_deliveries_until_retry_after_and_then_all_are_sent_in_order(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
@@ -136,7 +136,7 @@ public class TellingByTheSchedule
         Assert.Equal(receiver.Told.Select(it => it.Seq).Order(), receiver.Told.Select(it => it.Seq));
     }
 
-    [Fact]
+    [Fact, Trait("Size", "long")]
     public async Task completed_deliveries_are_deleted_after_a_month_and_pending_ones_are_kept()
     {
         await using var receiver = await Receiver.Start();
@@ -156,7 +156,7 @@ public class TellingByTheSchedule
         Assert.NotEqual(DeliveryState.Delivered, (await Only(silo)).State);
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task a_delivery_waits_for_the_failed_earlier_delivery_of_the_same_resource(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
@@ -181,7 +181,7 @@ public class TellingByTheSchedule
         Assert.Equal(receiver.Told.Select(it => it.Seq).Order(), receiver.Told.Select(it => it.Seq));
     }
 
-    [Fact]
+    [Fact, Trait("Size", "long")]
     public async Task a_disabled_webhooks_pending_deliveries_are_deleted_after_a_month()
     {
         await using var receiver = await Receiver.Start();
@@ -199,7 +199,7 @@ public class TellingByTheSchedule
         await Waiting.Until(async () => (await All(silo)).Length == 0);
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task a_successful_test_delivery_ends_the_pause_and_sends_all_pending_deliveries(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
@@ -227,7 +227,7 @@ public class TellingByTheSchedule
         Assert.Null((await Webhook(silo)).PausedUntil);
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task a_failed_delivery_is_retried_as_soon_as_another_delivery_succeeds(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
@@ -247,7 +247,7 @@ public class TellingByTheSchedule
         Assert.True(clock.Now - begin < TimeSpan.FromMinutes(1));
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task one_always_failing_delivery_does_not_hold_up_deliveries_of_other_resources(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
@@ -271,6 +271,29 @@ public class TellingByTheSchedule
 
         Assert.True(clock.Now - begin < TimeSpan.FromMinutes(1));
         Assert.InRange((await All(silo))[^1].Attempts, 2, 3); // the fourth is five minutes later
+    }
+
+    [Theory, OnDatabases]
+    public async Task a_backlog_of_more_than_one_page_of_changes_is_delivered_whole(DatabaseKind kind)
+    {
+        const int Backlog = DeliveryFanout.ChangesAtOnce + 5;
+        var isHeldBack = true;
+        OutboundOptions options = new() { AllowLoopback = true, IsHeldBack = () => isHeldBack };
+        await using var receiver = await Receiver.Start();
+        await using var database = await Databases.CreateWithSchema(kind);
+        await using var silo = await SiloHost.Start(database, with: it =>
+            it.Replace(ServiceDescriptor.Singleton(options))
+        );
+        await Registered(silo, receiver);
+        for (var i = 1; i <= Backlog; i++)
+        {
+            await Changes(silo, $"{i}", $"centre-{i}");
+        }
+
+        Assert.Empty(await All(silo));
+        isHeldBack = false;
+
+        await Waiting.Until(() => receiver.Told.DistinctBy(it => it.Id).Count() == Backlog);
     }
 
     private static async Task<WebhookView> Webhook(SiloHost silo) =>

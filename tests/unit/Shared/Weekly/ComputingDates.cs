@@ -64,6 +64,13 @@ public class ComputingDates
         );
 
     [Fact]
+    public void the_last_weekday_of_a_month_can_be_its_final_day() =>
+        Assert.Equal(
+            ["2027-03-31"],
+            Dates(Times([DayOfWeek.Wednesday], ofMonth: WeekOfMonth.Last), "2027-03-01", "2027-03-31")
+        );
+
+    [Fact]
     public void a_single_date_can_be_cancelled_and_restored()
     {
         var cancelled = spring.With(new(Day("2027-04-05"), null, []));

@@ -110,6 +110,16 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
+    public async Task skipping_holidays_also_skips_christmas_eve_and_new_years_eve()
+    {
+        await Publish(("fra", "2099-12-10T18:00"));
+
+        await _staff.Press("Nei, hopp over fridagene");
+
+        Assert.Equal("10.12 18-20, 17.12 18-20, 7.1 18-20", await Agenda("from=2099-12-01&to=2100-02-01"));
+    }
+
+    [Fact]
     public async Task a_move_onto_a_public_holiday_needs_confirmation()
     {
         await Publish();
@@ -222,9 +232,9 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
         await _staff.PublishActivity([("tittel", "Mestring"), ("fra", "2099-03-19T18:00"), ("ganger", "3"), .. typed]);
     }
 
-    private async Task<string> Agenda()
+    private async Task<string> Agenda(string period = "from=2099-01-01&to=2099-12-01")
     {
-        var agenda = await gateway.Public.Get($"/v1/agenda?centre={_centre}&from=2099-01-01&to=2099-12-01");
+        var agenda = await gateway.Public.Get($"/v1/agenda?centre={_centre}&{period}");
         var days =
             from day in agenda.IsStatus(200).Items
             where !day.GetProperty("state").ValueEquals("cancelled")

@@ -42,6 +42,21 @@ public sealed class GivingADeadlineItsHour(RunningGateway gateway)
         Assert.Matches("Innen 3. mars 2099(?! kl)", lead.Text);
     }
 
+    [Theory, InlineData("2099-03-29", "20990330"), InlineData("2099-10-25", "20991026")]
+    public async Task a_deadline_fills_its_day_in_the_calendar_when_the_clocks_change(string day, string nextDay)
+    {
+        var centre = await gateway.CreateCentre();
+        using var lead = await Visitor.SignInAt(gateway, centre, "leader");
+        await lead.Open($"/desk/{centre}/svar/ny");
+        await lead.Press("Lagre", ("tittel", "Budsjettet"), ("fra", "Stortinget"), ("frist", day));
+        await lead.Press("Be om signaturer", ("tekst-del", "Øk tilskuddet."));
+
+        var calendar = await gateway.Public.Http.GetStringAsync($"/calendars/consultations.ics?from={day}&to={day}");
+
+        var dates = $"DTSTART;VALUE=DATE:{day.Replace("-", "")}\r\nDTEND;VALUE=DATE:{nextDay}";
+        Assert.Contains(dates, calendar, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("2099-03-02", "12:00", "skriftlig notat: mandag 2. mars 2099 kl. 12")]
     [InlineData("2099-03-02", "25:00", "la klokkeslettet stå tomt")]

@@ -106,6 +106,29 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task continuing_a_text_keeps_what_its_first_window_has_typed_since()
+    {
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
+        await kari.Open($"/desk/{centre}/svar/ny");
+        var first = kari.Page;
+        await Typist.Type(kari, "tittel", ("tittel", "Begynt"));
+        await kari.Open($"/desk/{centre}/svar/ny");
+        var second = kari.Page;
+
+        kari.Page = first;
+        await Typist.Type(kari, "tittel", turn: 2, ("tittel", "Videre i det første vinduet"));
+        kari.Page = second;
+        await Typist.Type(kari, "tittel", ("tittel", "Videre i det andre vinduet"));
+
+        await kari.Open($"/desk/{centre}");
+        Assert.Equal(
+            ["Videre i det andre vinduet", "Videre i det første vinduet"],
+            kari.Page.QuerySelectorAll("main a[href*='ulagret=']").Select(it => it.TextContent)
+        );
+    }
+
+    [Fact]
     public async Task unsaved_text_is_shown_beside_a_version_saved_meanwhile_by_a_colleague()
     {
         var centre = await gateway.CreateCentre();
