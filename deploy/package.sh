@@ -9,7 +9,7 @@ usage() {
 bash deploy/package.sh [--release] [--deb | --clients] [--to artifacts/packages]
 
   --release  builds the newest release in this clone's history instead of the present code, and adds a checksum
-             for each file, and the release notes; the working tree stays as it is
+             for each file, and the release notes; the working tree stays as it is. It needs release 0.16.0 or later
   --deb      builds only the Debian package
   --clients  builds the API clients for npm and NuGet instead of the server; this needs Node (docs/api/clients.md)
   --to       the folder for the packages
@@ -46,11 +46,15 @@ to=$(cd "$to" && pwd)
 work=$(mktemp -d "$to/.part.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 
-# Runs dotnet, and prints only errors: sdk COMMAND…
+# Says what comes next. The standard output has only the results, because a script may read them.
+announce() { echo "$1 …" >&2; }
+
+# Runs dotnet, and prints the projects that it has built, or its errors: sdk COMMAND…
 sdk() {
-  local log
-  if ! log=$(dotnet "$@" -c Release -p:RunAnalyzers=false -nodeReuse:false -v quiet --nologo 2>&1); then
-    printf '%s\n' "$log" | grep -E 'error' | sort -u >&2 || printf '%s\n' "$log" >&2
+  local log="$work/build.log"
+  if ! env "${short_lived[@]}" dotnet "$@" -c Release -p:Linter=without -nodeReuse:false -v minimal -tl:off --nologo 2>&1 |
+    tee "$log" | show_built_projects >&2; then
+    grep -E 'error' "$log" | sort -u >&2 || cat "$log" >&2
     echo "The packages could not be built." >&2
     exit 1
   fi
@@ -65,9 +69,11 @@ copy_typescript_client() {
 package_clients() {
   local version
   command -v npm >/dev/null || { echo "The clients need Node 20.3 or later, with npm. Install it, and try again." >&2; exit 1; }
+  announce "Building the client for .NET"
   sdk pack "$root/clients/dotnet/client.csproj" -o "$work"
   version=$(basename "$work"/*.nupkg .nupkg)
   version=${version#NetworkBackend.ApiClient.}
+  announce "Building the client for TypeScript"
   copy_typescript_client "$work/npm"
   (
     cd "$work/npm"
@@ -143,15 +149,30 @@ START
   chmod 755 "$folder/network-backend"
 }
 
-assemble_for_x64() { assemble -r linux-x64 --self-contained false -p:PublishReadyToRun=true; }
+assemble_for_x64() {
+  announce "Building the server for Linux x64, and compiling it to machine code"
+  assemble -r linux-x64 --self-contained false -p:PublishReadyToRun=true
+}
 
 # Archives unpack to the same folder, so the manual's commands fit each: make_archive NAME
-make_archive() { tar -C "$work" --owner=0 --group=0 --sort=name -czf "$work/$1.tar.gz" "$name"; }
+make_archive() {
+  announce "Packing $1.tar.gz"
+  tar -C "$work" --owner=0 --group=0 --sort=name -czf "$work/$1.tar.gz" "$name"
+}
 
 make_deb() {
+  announce "Packing the Debian package"
   bash "$root/deploy/debian/build.sh" "$folder" "$version" "$work"
   mv -f "$work"/*.deb "$to/"
   echo "Debian package    $to/network-backend_${version}_amd64.deb"
+}
+
+# Earlier releases show withheld addresses, and reasons that name somebody's health.
+refuse_unsafe_release() {
+  local oldest_safe=0.16.0
+  if printf '%s\n' "$oldest_safe" "$version" | sort -C -V; then return; fi
+  echo "The newest release, $version, can publish private information. Until $oldest_safe is out, leave out --release to build this clone's code." >&2
+  exit 1
 }
 
 # Sets $version and $commit. A clone may lack tags, so they come from the newest list of releases in any branch.
@@ -160,6 +181,7 @@ find_newest_release() {
   listing=$(git -C "$root" rev-list --all -1 -- 'tests/Releases/*/commit') || true
   [ -n "$listing" ] || { echo "--release needs Git, and a clone of the repository that has a release." >&2; exit 1; }
   version=$(git -C "$root" ls-tree -r --name-only "$listing:tests/Releases" | sed -n 's|^\([0-9]*\.[0-9]*\.[0-9]*\)/commit$|\1|p' | sort -V | tail -n 1)
+  refuse_unsafe_release
   commit=$(git -C "$root" show "$listing:tests/Releases/$version/commit")
   git -C "$root" cat-file -e "$commit" 2>/dev/null ||
     { echo "This clone lacks the commit of release $version. Run: git fetch --unshallow" >&2; exit 1; }
@@ -180,7 +202,6 @@ package_release() {
   echo "Release           $version, commit $commit"
   mkdir "$source"
   git -C "$root" archive "$commit" | tar -x -C "$source"
-  echo "Building (five to ten minutes on two cores) …"
   bash "$source/deploy/package.sh" "${kinds[@]}" --to "$built" >/dev/null
   for file in "$built"/*; do
     (cd "$built" && sha256sum "${file##*/}" >"$file.sha256")
@@ -206,15 +227,17 @@ version=$(dotnet msbuild "$root/api/api.csproj" -getProperty:Version)
 name="network-backend-$version"
 folder="$work/$name"
 if $only_deb; then
-  echo "Building the Debian package (a few minutes) …"
+  echo "The Debian package takes a few minutes."
   assemble_for_x64
   make_deb
   exit
 fi
 
-echo "Building the packages (five to ten minutes on two cores) …"
+echo "The packages take five to ten minutes on two cores."
+announce "Building the portable server"
 assemble
 make_archive "$name"
+announce "Packing the .NET tool"
 sdk pack "$root/api/api.csproj" -p:IsTool=true -p:WithNotices=true -o "$work/tool"
 assemble_for_x64
 make_archive "$name-linux-x64"

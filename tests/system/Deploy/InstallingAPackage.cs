@@ -1,6 +1,5 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Http.Json;
+using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Deploy;
@@ -9,7 +8,7 @@ namespace NetworkBackend.Tests.Deploy;
 /// What deploy/package.sh makes is installed in a folder that knows nothing of the repository, and does there what the
 /// program is for.
 /// </summary>
-[Trait("Size", "long")]
+[Trait("Size", "packages")]
 [Collection(Server.Scripts)]
 public sealed class InstallingAPackage : IAsyncLifetime
 {
@@ -22,6 +21,7 @@ public sealed class InstallingAPackage : IAsyncLifetime
     {
         await using var made = Server.StartScriptThatBuilds("package.sh", ["--to", Packages]);
         Assert.True(await made.WaitForExit(building) == 0, made.Errors);
+        Assert.Contains("Packing the .NET tool", made.Errors, StringComparison.Ordinal);
     }
 
     public Task DisposeAsync()
@@ -31,7 +31,7 @@ public sealed class InstallingAPackage : IAsyncLifetime
     }
 
     [Fact]
-    public async Task both_archives_and_the_dotnet_tool_install_and_publish_an_update()
+    public async Task each_package_serves_the_api_reference_and_publishes_an_update()
     {
         // With libraries for all systems they have 200 MB.
         Assert.All(Directory.GetFiles(Packages), it => Assert.InRange(new FileInfo(it).Length, 1, 80_000_000));
@@ -53,11 +53,11 @@ public sealed class InstallingAPackage : IAsyncLifetime
             it => Assert.True(File.Exists(Path.Combine(unpacked, it)), it)
         );
         await Run(Path.Combine(unpacked, "network-backend"), "--version");
-        await Publish(Path.Combine(unpacked, "network-backend"));
+        await TryInstallation(unpacked);
 
         Directory.Delete(unpacked, recursive: true);
         await Run("tar", "-xzf", compiled, "-C", _folder);
-        await Publish(Path.Combine(unpacked, "network-backend"));
+        await TryInstallation(unpacked);
 
         // From the folder alone: a registry may have a package of this name.
         var sources = Path.Combine(_folder, "nuget.config");
@@ -75,33 +75,20 @@ public sealed class InstallingAPackage : IAsyncLifetime
             "--configfile",
             sources
         );
-        await Publish(Path.Combine(_folder, "tools", "network-backend"));
+        await TryInstallation(Path.Combine(_folder, "tools"));
+
+        Skipping.Unless(File.Exists("/usr/bin/dpkg-deb"), "the Debian package needs dpkg-deb");
+        await Run("dpkg-deb", "--extract", Assert.Single(Directory.GetFiles(Packages, "*.deb")), _folder + "/debian");
+        await TryInstallation(Path.Combine(_folder, "debian", "opt", "network-backend"));
     }
 
-    private async Task Publish(string program)
+    private async Task TryInstallation(string folder)
     {
-        await using var server = Server.StartInstalled(
-            program,
-            "--data",
-            Path.Combine(_folder, $"data-{Guid.NewGuid():N}"),
-            "--port",
-            "0"
-        );
-        await server.WaitUntilStarted();
-        Assert.Equal("loaded", server.Line("Demo network"));
-        var draft = await server.Operator.PostAsJsonAsync(
-            "/v1/updates",
-            ExampleItems.Update("kbt", "Installert", body: "Uten depotet.")
-        );
-        using HttpRequestMessage publish = new(HttpMethod.Post, $"{draft.Headers.Location}/publish");
-        publish.Headers.TryAddWithoutValidation("If-Match", draft.Headers.ETag!.ToString());
-        Assert.Equal(HttpStatusCode.OK, (await server.Operator.SendAsync(publish)).StatusCode);
-        Assert.Contains(
-            "Installert",
-            await server.Client.GetStringAsync(draft.Headers.Location),
-            StringComparison.Ordinal
-        );
-        Assert.Equal(0, await server.Stop());
+        ServerForUsers.AssertHasNoFailurePoints(folder);
+        var data = Path.Combine(_folder, $"data-{Guid.NewGuid():N}");
+        var program = Path.Combine(folder, "network-backend");
+        await using var server = Server.StartInstalled(program, "--data", data, "--port", "0");
+        await ServerForUsers.AssertServesReferenceAndPublishes(server);
     }
 
     private static async Task Run(string command, params string[] arguments)

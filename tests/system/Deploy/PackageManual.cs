@@ -5,8 +5,6 @@ namespace NetworkBackend.Tests.Deploy;
 /// <summary>The commands for the Debian package, as the manual has them.</summary>
 internal static class PackageManual
 {
-    public static string Build => FirstBlock("install.md", "## Packages");
-
     public static string Installation => FirstBlock("install.md", "## Install the package");
 
     public static string SignInLink => FirstBlock("install.md", "## First sign-in");
