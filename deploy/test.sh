@@ -7,40 +7,44 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/deploy/testing/programs.sh"
 . "$root/deploy/testing/building.sh"
 . "$root/deploy/testing/audit.sh"
+. "$root/deploy/testing/record.sh"
 . "$root/deploy/testing/results.sh"
 . "$root/deploy/testing/choosing.sh"
 
 usage() {
   cat <<'TEXT'
-bash deploy/test.sh [--rest | --long | --soak] [--only NAME]
+bash deploy/test.sh [--rest | --long | --soak | --packages] [--resume | --only NAME]
 
-  no option  the quick unit tests, news, responses and activities over HTTP, who sees what, storage and kill -9 on
-             SQLite and PostgreSQL, and a joint update across two silos; for every change. With CI=true, the linter too
-  --rest     the linter and the other short tests: slower scenarios, sweeps, the remaining cases on PostgreSQL,
-             browsers, other programs, the clients, earlier releases, the code's format, and the audit of dependencies
-  --long     the linter, every scenario with new random seeds, the scripts for benchmarks and releases, and the areas
-             that depend on dates on three other days
-  --soak     the same with about six times as many repetitions
-  --only     builds what has changed, without the linter, and runs one class, method or folder of tests:
-             TellingTheOrganisers, TellingTheOrganisers.every, Activities, or unit/Activities
+  no option   the quick unit tests, news, responses and activities over HTTP, who sees what, storage and kill -9 on
+              SQLite and PostgreSQL, and a joint update across two silos; for every change. With CI=true, the linter too
+  --rest      the linter, the format, the type checks and the other short tests. bash .ci/run runs both
+  --long      what those leave out: slower scenarios, faults, clusters, every release's data, random tests with new
+              seeds, the other database, three other days, and the audit of dependencies
+  --soak      the same with about six times as many repetitions
+  --packages  the packages, Debian, proxies, WebKit and the benchmarks
+  --resume    goes on after an interruption. After a failure or a change, all parts run
+  --only      builds what has changed, without the linter, and runs one class, method or folder of tests, with its
+              slower scenarios: TellingTheOrganisers, TellingTheOrganisers.every, Activities, or unit/Activities
 
-As root, it installs the Debian packages that the chosen tests need. More: docs/contributing.md#tests
+As root, it installs the Debian packages that the chosen tests need. More: tests/README.md
 TEXT
 }
 
-size=usual only=''
+size=usual only='' resume=false
 while [ $# -gt 0 ]; do
   case "$1" in
     --help) usage; exit 0 ;;
     --only) need_value "$@"; only=$2; shift 2 ;;
-    --rest | --long | --soak)
-      [ "$size" = usual ] || { echo "Choose one of --rest, --long and --soak." >&2; exit 2; }
+    --resume) resume=true; shift ;;
+    --rest | --long | --soak | --packages)
+      [ "$size" = usual ] || { echo "Choose one of --rest, --long, --soak and --packages." >&2; exit 2; }
       size=${1#--}
       shift
       ;;
     *) refuse_option "$1" ;;
   esac
 done
+if $resume && [ -n "$only" ]; then echo "Choose one of --resume and --only." >&2; exit 2; fi
 need_sdk
 export "${short_lived[@]}"
 
@@ -70,10 +74,9 @@ usual_filter() {
   sed -n "s/.*== '$1'\">\(.*\)<.*/\1/p" "$root/tests/Directory.Build.targets" | sed 's/&amp;/\&/g'
 }
 
-# The short tests that those filters leave out.
-unit_of_rest='Size!=long&Size=rest'
-system_of_rest='Size!=long'
-integration_of_rest='Size!=long&(Size=rest|Database=either)'
+# The traits are Size, which a test declares, and VariesBy, which tests/shared/Running/DerivedTraits.cs finds.
+short='Size!=long&Size!=packages'
+long_forms='(Size=long|VariesBy=trials)&Size!=packages'
 
 # The folders of tests/integration with calendars, opening hours or deadlines. Desk means every folder of that name.
 dated_areas=(integration/{Activities,Consultations,Organisations/OpeningHours,Delivery/Notifications,Demo,Site} Desk)
@@ -81,7 +84,7 @@ dated_areas=(integration/{Activities,Consultations,Organisations/OpeningHours,De
 run_usual() {
   begin_installing postgresql
   build_usual
-  finish_installing
+  timed installing finish_installing
   start_tests unit unit "$(usual_filter unit)" "xUnit.MaxParallelThreads=$(nproc)"
   start_tests integration integration "$(usual_filter integration)"
   finish_tests
@@ -89,90 +92,110 @@ run_usual() {
 }
 
 run_rest() {
-  begin_installing postgresql "${packages_of_rest[@]}" TypeScript
-  build_all
-  compile_to_machine_code
-  finish_installing
-  start_tests system system "$system_of_rest"
-  check_format
-  audit warn
+  begin_installing "${programs_of_rest[@]}"
+  build with NetworkBackend.sln
+  timed format check_format
+  timed installing finish_installing
+  run_tests system system "$short"
+  start_tests 'other unit' unit "$short&Size=rest" "xUnit.MaxParallelThreads=$(nproc)"
+  start_tests 'other integration' integration "$short&Size=rest" "$many_threads"
   finish_tests
-
-  start_tests 'other unit' unit "$unit_of_rest" "xUnit.MaxParallelThreads=$(nproc)"
-  # These often wait, so three run on each core.
-  start_tests 'other integration' integration "$integration_of_rest" "xUnit.MaxParallelThreads=$(($(nproc) * 3))"
-  finish_tests
-  if [ "${CI:-}" = true ] && [ -n "$missing" ]; then fail "CI needs all programs, but lacks:$missing"; fi
 }
 
 run_long() {
-  begin_installing postgresql "${packages_of_rest[@]}" "${packages_of_long[@]}" TypeScript CSharp
-  build_all
-  compile_to_machine_code
-  check_format
-  audit fail
-  build_previous_release
-  finish_installing
+  local activities
+  begin_installing "${programs_of_long[@]}"
+  build without NetworkBackend.sln
+  timed 'machine code' compile_to_machine_code
+  timed audit audit
+  timed 'building the last release' build_for_rolling_upgrade
+  timed installing finish_installing
 
   # The order shows failures early. The unit tests try many new random inputs in a few minutes, and the short runs cover
   # least of faults and clusters.
-  start_tests unit unit ''
-  finish_tests
-  run_system faults 'FullyQualifiedName~Tests.Faults.'
-  run_system clusters 'FullyQualifiedName~Tests.Cluster.'
-  start_tests integration integration ''
-  finish_tests
-  run_system system 'FullyQualifiedName!~Tests.Cluster.&FullyQualifiedName!~Tests.Faults.'
+  run_tests unit unit "$long_forms"
+  run_tests faults system "$long_forms&FullyQualifiedName~Tests.Faults." "$few_threads"
+  run_tests clusters system "$long_forms&FullyQualifiedName~Tests.Cluster." "$few_threads"
+  activities=$(filter_for integration/Activities)
+  run_tests 'integration of activities' integration "$long_forms&$activities" "$many_threads"
+  run_tests 'other integration' integration "$long_forms&$(negate "$activities")" "$many_threads"
+  run_tests 'other system' system "$long_forms&FullyQualifiedName!~Tests.Cluster.&FullyQualifiedName!~Tests.Faults." "$few_threads"
+  run_on_postgres
   run_on 'at Christmas' 2026-12-24T15:00:00Z
   run_on 'while the clocks go back' 2026-10-25T00:58:00Z
   run_on 'a year ahead' "$(date -u -d '+1 year' +%F)T09:00:00Z"
 }
 
-# Runs long system tests: run_system LABEL FILTER
-# Each keeps several servers busy, so fewer run at once than xunit.runner.json allows.
-run_system() {
-  start_tests "$1" system "$2" "xUnit.MaxParallelThreads=$(($(nproc) + 1))"
+# Runs the tests that the short runs have run only on SQLite.
+run_on_postgres() {
+  local project
+  for project in integration system; do
+    NETWORK_TEST_SECOND_DATABASE=1 NETWORK_TEST_LONG='' NETWORK_TEST_SOAK='' \
+      start_tests "$project on PostgreSQL" "$project" "$short&VariesBy=database&VariesBy!=trials"
+  done
   finish_tests
 }
 
-# Runs the tests of the dated areas at their usual size, beginning at an instant: run_on LABEL INSTANT
+# Runs the dated areas' tests that read the clock, at their usual size, beginning at an instant: run_on PART INSTANT
 run_on() {
-  local area filter
-  filter=$(for area in "${dated_areas[@]}"; do filter_for "$area"; done | paste -sd '|')
+  local area areas
+  areas=$(for area in "${dated_areas[@]}"; do filter_for "$area"; done | paste -sd '|')
   NETWORK_TEST_DAY=$2 NETWORK_TEST_LONG='' NETWORK_TEST_SOAK='' \
-    start_tests "integration $1 (NETWORK_TEST_DAY=$2)" integration "($filter)&Size!=long"
+    start_tests "$1 (NETWORK_TEST_DAY=$2)" integration "($areas)&VariesBy=date" "$many_threads"
   finish_tests
+}
+
+run_packages() {
+  begin_installing "${programs_of_packages[@]}"
+  build without NetworkBackend.sln
+  timed 'machine code' compile_to_machine_code
+  timed 'building the last release' build_previous_release
+  timed installing finish_installing
+  run_tests packages system 'Size=packages' "$few_threads"
 }
 
 run_only() {
   local project projects filter
   projects=$(projects_with "$only") || exit 2
   filter=$(filter_for "$only")
-  [ -n "${NETWORK_TEST_LONG:-}" ] || filter+='&Size!=long'
+  [ "$size" = packages ] || filter+='&Size!=packages'
   for project in $projects; do build_tests "$project"; done
-  if [ -n "${NETWORK_TEST_LONG:-}" ] && [[ $only =~ UpgradingOneByOne|Cluster|system/?$ ]]; then build_previous_release; fi
-  for project in $projects; do
-    start_tests "$project" "$project" "$filter"
-    finish_tests
-  done
-  [ $((passed + failed)) != 0 ] || fail "no test of $only ran: check the name, or add --long for tests that are marked as long"
+  if [ "$size" = packages ]; then
+    build_previous_release
+  elif [[ $only =~ UpgradingOneByOne|Cluster|system/?$ ]]; then
+    build_for_rolling_upgrade
+  fi
+  for project in $projects; do run_tests "$project" "$project" "$filter"; done
+  [ $((passed + failed)) != 0 ] || fail "no test of $only ran: check the name, or add --packages for the tests of packages"
 }
 
+# Integration tests often wait, so three run on each core. A long system test keeps several servers busy.
+many_threads="xUnit.MaxParallelThreads=$(($(nproc) * 3))"
+few_threads="xUnit.MaxParallelThreads=$(($(nproc) + 1))"
+
+hangs_after=10m needed_kb=2000000
 case "$size" in
-  long) export NETWORK_TEST_LONG=1; hangs_after=30m ;;
-  soak) export NETWORK_TEST_LONG=1 NETWORK_TEST_SOAK=1; hangs_after=60m ;;
-  rest) export NETWORK_TEST_REST=1; hangs_after=10m ;;
-  *) hangs_after=10m ;;
+  long) export NETWORK_TEST_TRAITS=1 NETWORK_TEST_LONG=1; hangs_after=30m needed_kb=8000000 ;;
+  soak) export NETWORK_TEST_TRAITS=1 NETWORK_TEST_LONG=1 NETWORK_TEST_SOAK=1; hangs_after=60m needed_kb=8000000 ;;
+  packages) hangs_after=30m needed_kb=8000000 ;;
 esac
 work=$(mktemp -d)
-if [ -n "${NETWORK_TEST_LONG:-}" ]; then make_temporary_folder 8000000; else make_temporary_folder 2000000; fi
-trap 'rm -rf "$work" "$temporary"' EXIT
-rm -f "$root/artifacts/trials.txt"
+make_temporary_folder "$needed_kb"
+trap 'stop_tests; rm -rf "$work" "$temporary"' EXIT
+trap 'exit 130' INT # also if the program that gets Ctrl-C exits with an error of its own
 
-case "${only:+only}$size" in
-  only*) run_only ;;
-  usual) run_usual ;;
-  rest) run_rest ;;
-  long | soak) run_long ;;
-esac
+if [ -n "$only" ]; then
+  record=$work
+  rm -f "$root/artifacts/trials.txt"
+  run_only
+else
+  begin_record "$size" "$resume"
+  case "$size" in
+    usual) run_usual ;;
+    rest) run_rest ;;
+    long | soak) run_long ;;
+    packages) run_packages ;;
+  esac
+  if [ "${CI:-}" = true ] && [ -n "$missing" ]; then fail "CI needs all programs, but lacks:$missing"; fi
+fi
 report

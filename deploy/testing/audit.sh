@@ -3,9 +3,9 @@
 
 # Checks all dependencies, including transitive ones, for known vulnerabilities, once a day. Reports if no list of vulnerabilities is available.
 # It restores a copy of the project files: restoring the projects themselves with other sources would compile everything again.
-# A new advisory says nothing about a change, so the caller chooses what it does: audit warn, or audit fail
+# A new advisory says nothing about a change, so only the long run has this.
 audit() {
-  local outcome=$1 found sources report copy="$work/audit"
+  local found sources report copy="$work/audit"
   report="$root/artifacts/audit-$(date +%F)-$(cat "$root"/*.props "$root"/*/*.csproj "$root"/*/*/*.csproj | sha256sum | cut -c1-16).txt"
   if [ -s "$report" ]; then cat "$report"; return; fi
   sources=$(dotnet nuget list source --format short | sed -n 's/^E \(http.*\)/\1/p' | awk '{ printf "<add key=\"package source %d\" value=\"%s\" />", NR, $0 }')
@@ -20,7 +20,7 @@ audit() {
   fi
   found=$(grep -oE 'NU190[0-5]: .*' <<<"$found" | sed 's/ \[[^]]*\]$//' | sort -u)
   if grep -q 'NU190[1-4]' <<<"$found"; then
-    "$outcome" "vulnerable dependencies"$'\n'"$found"
+    fail "vulnerable dependencies"$'\n'"$found"
   else
     mkdir -p "$root/artifacts" && rm -f "$root"/artifacts/audit-*
     echo "== ${found:-no known vulnerability in the dependencies}" | tee "$report"

@@ -7,20 +7,21 @@ output=bin/Debug/net10.0
 sdk() {
   if dotnet "$@" -v minimal -tl:off --nologo 2>&1 | tee "$work/build.log" | show_built_projects; then return; fi
   grep -E 'error' "$work/build.log" | sed 's/ \[[^]]*\]$//' | sort -u | head -n 40 | grep . || tail -n 20 "$work/build.log"
+  record_failure
   echo "== the build failed"
   echo "0 passed, 1 failed"
   exit 1
 }
 
-# Builds with the linter or without it: build with|without SOLUTION-OR-PROJECT
+# Builds with the linter or without it: build with|without SOLUTION-OR-PROJECT [OPTION…]
 build() {
-  local linter=$1 began=$SECONDS
+  local linter=$1 target=$2 began=$SECONDS
+  shift 2
   echo "== building"
-  sdk build "$root/$2" -p:Linter="$linter"
+  sdk build "$root/$target" -p:Linter="$linter" "$@"
   echo "== built $linter the linter in $((SECONDS - began)) s"
+  record_time $((SECONDS - began)) "building $linter the linter"
 }
-
-build_all() { build with NetworkBackend.sln; }
 
 # Leaves out the system tests, whose browser driver is a large download, and what only they use.
 # CI lints here, because --rest follows and would otherwise compile everything again.
@@ -30,11 +31,24 @@ build_usual() {
   build "$linter" tests/usual.slnf
 }
 
+# Lists the files that decide what a restore does, with their checksums.
+project_files() { cksum "$root"/{,tests/}Directory.* "$root"/global.json "$root"/*/*.csproj "$root"/*/*/*.csproj; }
+
+# Builds a project for --only, and restores it only if a project file has changed since: build_quickly tests/unit
+build_quickly() {
+  local stamp="$root/$1/obj/restored-projects" options=()
+  if project_files | cmp -s - "$stamp"; then options+=(--no-restore); fi
+  # A second process of MSBuild takes longer to start than it saves, unless the contracts and all after them are compiled.
+  if [ -z "$(find "$root/grains.interfaces" -name '*.cs' -newer "$stamp" -print -quit 2>&1)" ]; then options+=(-m:1); fi
+  build without "$1" "${options[@]}"
+  project_files >"$stamp"
+}
+
 # Builds one project of tests, without the linter: build_tests unit
 build_tests() {
   # System tests start the benchmarks as a program.
-  if [ "$1" = system ]; then build without tests/bench; fi
-  build without "tests/$1"
+  if [ "$1" = system ]; then build_quickly tests/bench; fi
+  build_quickly "tests/$1"
 }
 
 # Counts a failure if CSharpier would change a file.
@@ -57,7 +71,8 @@ replace_assemblies() {
   done
 }
 
-# System tests start the server hundreds of times, so it is compiled to machine code once, if that compiler is available.
+# The long runs start the server hundreds of times, so it is compiled to machine code once, if that compiler is available.
+# The short runs would save less than this takes.
 compile_to_machine_code() {
   local runtime began=$SECONDS
   runtime=$(dotnet msbuild "$root/api/api.csproj" -getProperty:NETCoreSdkPortableRuntimeIdentifier)
@@ -71,22 +86,50 @@ compile_to_machine_code() {
   echo "== compiled the server to machine code in $((SECONDS - began)) s"
 }
 
-# Builds the last release from the commit in its golden files, for the upgrade test. Sets NETWORK_TEST_PREVIOUS, or NETWORK_TEST_NO_PREVIOUS with the reason.
+# Prints the commit of the last release, from its golden files.
+previous_commit() {
+  find "$root/tests/Releases" -mindepth 2 -maxdepth 2 -name commit -printf '%h\n' | sort -V | tail -n 1 | sed 's,$,/commit,' | xargs -r cat
+}
+
+# Succeeds if the last release has this code's compatibility level. Only then can the two share a cluster.
+has_previous_level() {
+  local file=silo/Storage/Schema/Migrations.cs level='const int Form = '
+  [ "$(git -C "$root" show "$(previous_commit):$file" 2>/dev/null | grep "$level")" = "$(grep "$level" "$root/$file")" ]
+}
+
+# Builds the last release for the tests of upgrades, once for each release. Sets NETWORK_TEST_PREVIOUS, or NETWORK_TEST_NO_PREVIOUS with the reason.
 build_previous_release() {
-  local named commit
+  local commit folder
   [ -z "${NETWORK_TEST_PREVIOUS:-}" ] || return 0
-  named=$(find "$root/tests/Releases" -mindepth 2 -maxdepth 2 -name commit | sort -V | tail -n 1)
-  [ -n "$named" ] || { export NETWORK_TEST_NO_PREVIOUS="there is no release yet"; return 0; }
-  read -r commit <"$named"
-  if ! command -v git >/dev/null; then
-    export NETWORK_TEST_NO_PREVIOUS="git is not installed"
+  commit=$(previous_commit)
+  folder="$root/artifacts/previous/$commit"
+  if [ -e "$folder/built" ]; then
+    export NETWORK_TEST_PREVIOUS="$folder/api/bin/Release/net10.0"
   elif ! git -C "$root" cat-file -e "$commit" 2>/dev/null; then
-    export NETWORK_TEST_NO_PREVIOUS="this repository does not have $commit, the commit of the last release"
-  elif ! { mkdir -p "$work/previous" && git -C "$root" archive "$commit" | tar -x -C "$work/previous" \
-    && dotnet build "$work/previous/api/api.csproj" -c Release -p:RunAnalyzers=false -nodeReuse:false -v quiet --nologo >"$work/previous.log" 2>&1; }; then
+    export NETWORK_TEST_NO_PREVIOUS="this copy is no Git clone with $commit, the commit of the last release"
+  elif build_commit "$commit" "$folder"; then
+    export NETWORK_TEST_PREVIOUS="$folder/api/bin/Release/net10.0"
+  else
     fail "the last release could not be built"$'\n'"$(grep -E 'error' "$work/previous.log" | sort -u | head -n 5)"
     export NETWORK_TEST_NO_PREVIOUS="$commit could not be built"
+  fi
+}
+
+# Replaces the earlier builds beside the folder: build_commit COMMIT FOLDER
+build_commit() {
+  echo "== building the last release"
+  rm -rf "${2%/*}"
+  mkdir -p "$2"
+  git -C "$root" archive "$1" | tar -x -C "$2" &&
+    dotnet build "$2/api/api.csproj" -c Release -p:Linter=without -nodeReuse:false -v quiet --nologo >"$work/previous.log" 2>&1 &&
+    touch "$2/built"
+}
+
+# The test of a rolling upgrade needs the last release, unless the level has risen since.
+build_for_rolling_upgrade() {
+  if has_previous_level; then
+    build_previous_release
   else
-    export NETWORK_TEST_PREVIOUS="$work/previous/api/bin/Release/net10.0"
+    export NETWORK_TEST_NO_PREVIOUS="the last release has another compatibility level, and cannot share a cluster with this code"
   fi
 }

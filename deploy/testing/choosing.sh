@@ -63,3 +63,6 @@ filter_for() {
   fi
   echo "(FullyQualifiedName~${parts//$'\n'/|FullyQualifiedName~})"
 }
+
+# Prints the filter for all tests that one of filter_for leaves out: negate FILTER
+negate() { sed 's/Name~/Name!~/g; s/|/\&/g' <<<"$1"; }

@@ -32,9 +32,10 @@ declare -A sign_of=(
   [mariadb-server-core]=/usr/sbin/mariadbd
   [radicale]=/usr/bin/radicale
 )
-packages_of_rest=(chromium libreoffice-writer-nogui poppler-utils khal python3-icalendar newsboat npm python3-feedparser wrk curl procps)
-packages_of_long=(xfsprogs firefox-esr webkit2gtk-driver xvfb debootstrap systemd-container postfix pgbouncer caddy nginx iproute2 rsync)
-packages_of_long+=(wordpress wordpress-theme-twentytwentythree php-cli mariadb-server-core radicale)
+programs_of_rest=(postgresql chromium newsboat npm python3-feedparser curl procps TypeScript)
+programs_of_long=("${programs_of_rest[@]}" libreoffice-writer-nogui poppler-utils khal python3-icalendar firefox-esr xfsprogs iproute2 rsync)
+programs_of_long+=(postfix pgbouncer radicale wordpress wordpress-theme-twentytwentythree php-cli mariadb-server-core CSharp)
+programs_of_packages=(postgresql chromium npm curl procps iproute2 debootstrap systemd-container caddy nginx webkit2gtk-driver xvfb wrk TypeScript CSharp)
 missing=''
 
 # Succeeds for a name that stands for the tools of a language, and not for a Debian package.
@@ -101,6 +102,7 @@ finish_installing() {
   for package in "${wanted[@]}"; do
     if has "$package"; then continue; fi
     missing+=" $package"
+    touch "$record/incomplete"
     if [ "$package" = postgresql ]; then
       continue # its tests are counted in one line
     elif is_language "$package"; then

@@ -4,7 +4,7 @@ using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Demo;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class MakingTheDemoLink
 {
     private static readonly CancellationToken none = CancellationToken.None;

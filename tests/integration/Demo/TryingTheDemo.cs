@@ -17,7 +17,7 @@ using NetworkBackend.Web.Desk.VisitCounts;
 namespace NetworkBackend.Tests.Demo;
 
 /// <summary>The first five minutes of somebody who has started the server.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed partial class TryingTheDemo : IAsyncLifetime
 {
     private static readonly string[] examples = ["eksempel-mjosa", "eksempel-midt", "eksempel-lagen", "eksempel-fjell"];
@@ -33,7 +33,7 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
     [Fact]
     public Task the_demo_walkthrough_succeeds_on_the_night_of_christmas_eve() => Try("2026-12-24T23:00+01:00");
 
-    [Theory, Trait("Size", "long")]
+    [Theory]
     [InlineData("2027-01-01T00:01+01:00")]
     [InlineData("2027-03-26T12:00+01:00")]
     [InlineData("2027-03-27T16:00+01:00")]

@@ -97,7 +97,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
         kari.ShowsNo("men ikke teksten");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public Task renaming_a_centre_updates_only_announcements_with_unedited_text(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async host =>
         {

@@ -15,7 +15,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Gateway;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class WarmingUp
 {
     [Fact]

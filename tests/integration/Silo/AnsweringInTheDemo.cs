@@ -6,7 +6,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>What a fresh start with the demo network shows of consultations.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class AnsweringInTheDemo
 {
     private static readonly string[] five = ["bikuben", "kbt", "rom-agder", "sagatun", "varres"];

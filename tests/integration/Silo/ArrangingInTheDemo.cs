@@ -6,7 +6,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>What a fresh start with the demo network shows of activities.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class ArrangingInTheDemo
 {
     private const string Series = "ingenting-om-oss-uten-oss";
@@ -14,7 +14,7 @@ public sealed class ArrangingInTheDemo
     private static readonly string[] examples = ["eksempel-fjell", "eksempel-lagen", "eksempel-midt", "eksempel-mjosa"];
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_demo_has_held_activities_and_an_open_one_and_reloading_changes_nothing(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);

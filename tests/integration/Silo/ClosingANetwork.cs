@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Silo;
 /// <summary>
 /// A learning network closes by itself with its last day in Europe/Oslo, and is read-only from then on.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class ClosingANetwork
 {
     private static readonly CancellationToken none = CancellationToken.None;

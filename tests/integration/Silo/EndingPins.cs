@@ -3,7 +3,7 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class EndingPins
 {
     private static readonly OrganisationId kbt = new("kbt");

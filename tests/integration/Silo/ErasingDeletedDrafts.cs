@@ -12,7 +12,7 @@ public sealed class ErasingDeletedDrafts
     private static readonly CancellationToken none = CancellationToken.None;
 
     /// <summary>The sweep over all deadlines, which calls the grain, has tests of its own.</summary>
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_deleted_draft_is_erased_after_thirty_days_unless_restored(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);

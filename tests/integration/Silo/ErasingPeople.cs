@@ -16,7 +16,7 @@ public sealed class ErasingPeople
         SHA256.HashData(Encoding.UTF8.GetBytes($"{details.Name} {details.Email}"))
     );
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task erasing_a_person_leaves_no_trace_in_any_table_and_the_hash_chain_intact(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Silo;
 /// <summary>
 /// Whatever index a list goes along, it shows what the caller may see of what is asked for, newest first, page by page.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class FindingUpdates
 {
     private const int Seed = 20240517;

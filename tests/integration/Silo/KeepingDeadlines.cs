@@ -6,7 +6,7 @@ using static NetworkBackend.Tests.Consultations.InASilo;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>What falls due while nothing runs is done at the next start.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class KeepingDeadlines
 {
     private static readonly DateTimeOffset noon = new(2025, 3, 1, 12, 0, 0, TimeSpan.Zero);

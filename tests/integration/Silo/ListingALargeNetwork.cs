@@ -38,7 +38,7 @@ public sealed class ListingALargeNetwork
         "/feeds/responses.rss", "/", "/nyheter", "/sentre/c1", "/tilbud", "/aktiviteter",
     ];
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task list_queries_read_only_a_small_share_of_a_large_networks_rows(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);

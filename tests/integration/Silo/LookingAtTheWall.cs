@@ -5,7 +5,7 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class LookingAtTheWall
 {
     private static readonly OrganisationId kbt = new("kbt");
@@ -13,7 +13,7 @@ public sealed class LookingAtTheWall
     private static readonly OrganisationId quiet = new("quiet");
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_wall_shows_the_days_since_each_centres_latest_published_update(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);
@@ -43,7 +43,7 @@ public sealed class LookingAtTheWall
         Assert.Equal(("upd-wall00000001", 40, "Stille"), Of(await Wall(silo), quiet));
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_wall_shows_co_published_updates_after_consent_and_no_members_only_updates(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);

@@ -3,7 +3,7 @@ using NetworkBackend.Networks;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>A list that was cut off in the middle, by a crash or otherwise, is sent again.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class SynchronisingAgain
 {
     private static readonly CancellationToken none = CancellationToken.None;

@@ -9,14 +9,14 @@ namespace NetworkBackend.Tests.Silo;
 /// Joining a network, and a page of it, read the same however many belong to it. That each query goes along an index is
 /// looked at in <see cref="WhatListsRead"/>.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class WhatJoiningReads
 {
     private const int Many = 10_000;
 
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task joining_a_network_reads_the_same_rows_with_ten_or_ten_thousand_members(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);

@@ -27,7 +27,7 @@ public sealed class WhatListsRead
     private static readonly CancellationToken none = CancellationToken.None;
 
     /// <summary>Doors and the agenda come from a copy in memory, which is read whole once.</summary>
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task opening_status_and_agenda_lists_need_one_query_once_cached(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
@@ -46,7 +46,7 @@ public sealed class WhatListsRead
         );
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task no_list_query_reads_many_more_rows_than_the_page_shows(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
@@ -200,7 +200,7 @@ public sealed class WhatListsRead
     /// <summary>
     /// Most hashes are unique, so PostgreSQL's planner expects one row for the hash of a weekly notice too.
     /// </summary>
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task feed_queries_stay_bounded_when_many_updates_have_the_same_text(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Site;
 /// <summary>
 /// The clock stands at 9 on a Tuesday, until a test moves it. The centre in Hamar is open from 8 to 15.30.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class ShowingDoorsDuringAnOutage
 {
     private const string News = "Vi maler huset";
@@ -29,7 +29,7 @@ public class ShowingDoorsDuringAnOutage
         "/sentre/hamar",
     ];
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public Task fallback_pages_show_opening_status_and_phone_numbers_even_if_never_requested_before(
         DatabaseKind kind
     ) => During(kind, Fault.Refuses, async gateway =>

@@ -9,7 +9,7 @@ internal static class Trials
     private static readonly Lock writing = new();
     private static readonly bool isSoak = Environment.GetEnvironmentVariable("NETWORK_TEST_SOAK") == "1";
 
-    /// <summary>True for <c>--long</c> and <c>--soak</c>, which run every scenario.</summary>
+    /// <summary>True for <c>--long</c> and <c>--soak</c>, which run the long forms.</summary>
     public static bool AreLong { get; } = isSoak || Environment.GetEnvironmentVariable("NETWORK_TEST_LONG") == "1";
 
     /// <summary>

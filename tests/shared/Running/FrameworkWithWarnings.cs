@@ -5,12 +5,44 @@ using Xunit.Sdk;
 namespace NetworkBackend.Tests.Running;
 
 /// <summary>
-/// xunit, with <see cref="ServerWarnings"/> for each test collection. It has no smaller hook that sees a test's result.
+/// xunit, with <see cref="ServerWarnings"/> for each test collection, and <see cref="DerivedTraits"/> for each test.
+/// It has no smaller hook for either.
 /// </summary>
 public sealed class FrameworkWithWarnings(IMessageSink diagnostics) : XunitTestFramework(diagnostics)
 {
     protected override ITestFrameworkExecutor CreateExecutor(AssemblyName assemblyName) =>
         new Executor(assemblyName, SourceInformationProvider, DiagnosticMessageSink);
+
+    protected override ITestFrameworkDiscoverer CreateDiscoverer(IAssemblyInfo assemblyInfo) =>
+        new Discoverer(assemblyInfo, SourceInformationProvider, DiagnosticMessageSink);
+
+    private sealed class Discoverer(
+        IAssemblyInfo assembly,
+        ISourceInformationProvider sources,
+        IMessageSink diagnostics
+    ) : XunitTestFrameworkDiscoverer(assembly, sources, diagnostics)
+    {
+        protected override bool FindTestsForMethod(
+            ITestMethod testMethod,
+            bool includeSourceInformation,
+            IMessageBus messageBus,
+            ITestFrameworkDiscoveryOptions discoveryOptions
+        )
+        {
+            using DelegatingMessageBus bus = new(messageBus, AddTraits);
+            return base.FindTestsForMethod(testMethod, includeSourceInformation, bus, discoveryOptions);
+        }
+
+        private static void AddTraits(IMessageSinkMessage message)
+        {
+            if (DerivedTraits.AreWanted && message is ITestCaseDiscoveryMessage found)
+            {
+                var testClass = found.TestClass.Class.ToRuntimeType();
+                var test = found.TestMethod.Method.ToRuntimeMethod();
+                found.TestCase.Traits[DerivedTraits.Name] = DerivedTraits.ValuesFor(testClass, test);
+            }
+        }
+    }
 
     private sealed class Executor(AssemblyName assembly, ISourceInformationProvider sources, IMessageSink diagnostics)
         : XunitTestFrameworkExecutor(assembly, sources, diagnostics)
@@ -48,7 +80,8 @@ public sealed class FrameworkWithWarnings(IMessageSink diagnostics) : XunitTestF
         )
         {
             ServerWarnings.Current = new();
-            using WarningsInFailures bus = new(messageBus, ServerWarnings.Current);
+            using DelegatingMessageBus progress = new(messageBus, ProgressFile.AddIfResult);
+            using WarningsInFailures bus = new(progress, ServerWarnings.Current);
             return await base.RunTestCollectionAsync(bus, testCollection, testCases, cancellationTokenSource);
         }
     }

@@ -14,7 +14,6 @@ internal sealed class WarningsInFailures(IMessageBus bus, ServerWarnings warning
         if (message is ITestFinished)
         {
             warnings.Clear();
-            ProgressFile.CountTest();
         }
 
         return bus.QueueMessage(

@@ -44,8 +44,8 @@ public static class Databases
     public static TheoryData<DatabaseKind> All => [.. Kinds];
 
     /// <summary>
-    /// Those for a test whose subject is not storage: SQLite in the usual run, PostgreSQL with <c>--rest</c>, and both
-    /// with <c>--long</c>.
+    /// Those for a test whose subject is not storage: SQLite in the short runs, and both in a long form. For a test
+    /// without a long form, <c>--long</c> adds PostgreSQL with <c>NETWORK_TEST_SECOND_DATABASE</c>.
     /// </summary>
     public static IEnumerable<DatabaseKind> OfThisRun
     {
@@ -56,8 +56,8 @@ public static class Databases
                 return Kinds;
             }
 
-            var isRest = Environment.GetEnvironmentVariable("NETWORK_TEST_REST") == "1";
-            return [isRest ? DatabaseKind.Postgres : DatabaseKind.Sqlite];
+            var isSecond = Environment.GetEnvironmentVariable("NETWORK_TEST_SECOND_DATABASE") == "1";
+            return [isSecond ? DatabaseKind.Postgres : DatabaseKind.Sqlite];
         }
     }
 

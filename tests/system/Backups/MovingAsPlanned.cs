@@ -4,16 +4,17 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Backups;
 
+[Trait("Size", "long")]
 public class MovingAsPlanned
 {
     [Fact]
     public Task a_planned_move_tells_nobody_of_a_loss() => AssertMove(DatabaseKind.Sqlite, isOldServerUsedAgain: false);
 
-    [PostgresFact, Trait("Size", "long")]
+    [PostgresFact]
     public Task a_planned_move_on_postgres_tells_nobody_of_a_loss() =>
         AssertMove(DatabaseKind.Postgres, isOldServerUsedAgain: false);
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases)), Trait("Size", "long")]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task a_revocation_after_the_backup_is_repeated_and_reveals_the_loss(DatabaseKind kind) =>
         AssertMove(kind, isOldServerUsedAgain: true);
 

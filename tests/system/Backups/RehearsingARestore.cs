@@ -1,11 +1,12 @@
 namespace NetworkBackend.Tests.Backups;
 
+[Trait("Size", "long")]
 public class RehearsingARestore
 {
     [Fact]
     public Task a_rehearsal_must_be_declared_and_leaves_nothing_for_the_real_server() => Rehearse(DatabaseKind.Sqlite);
 
-    [PostgresFact, Trait("Size", "long")]
+    [PostgresFact]
     public Task a_rehearsal_on_postgres_must_be_declared_and_leaves_nothing_for_the_real_server() =>
         Rehearse(DatabaseKind.Postgres);
 

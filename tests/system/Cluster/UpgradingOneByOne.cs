@@ -13,8 +13,8 @@ namespace NetworkBackend.Tests.Cluster;
 /// <summary>
 /// The previous release's processes are replaced by this one's, one after the other: silos first, since a gateway may
 /// ask for what only newer silos can. Back it goes the other way round. NETWORK_TEST_PREVIOUS names the folder with the
-/// previous release's NetworkBackend.Api.dll, built with Orleans; deploy/test.sh --long makes one, or says in
-/// NETWORK_TEST_NO_PREVIOUS why not.
+/// previous release's NetworkBackend.Api.dll. deploy/test.sh builds it if the two have the same compatibility level,
+/// or says in NETWORK_TEST_NO_PREVIOUS why not.
 /// </summary>
 [Trait("Size", "long")]
 [Collection("cluster")]

@@ -6,6 +6,7 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>Runs compose-backup.sh with stand-ins for docker, and for df on a disk with room for three dumps.</summary>
+[Trait("Size", "long")]
 [UnsupportedOSPlatform("windows")]
 public sealed class BackingUpTheComposeCluster : IDisposable
 {

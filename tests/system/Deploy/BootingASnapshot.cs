@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>The snapshot has an unsent e-mail for each of two participants. One of them is erased after it.</summary>
-[Trait("Size", "long")]
+[Trait("Size", "packages")]
 [Collection(nameof(DebianMachine))]
 public sealed class BootingASnapshot : DebianCopyTest
 {

@@ -25,7 +25,8 @@ public sealed class CountingTestResults
         await File.WriteAllTextAsync(Path.Combine(folder, "log"), $"{log}\n");
         var script = Path.Combine(DeploymentFile.Root, "testing", "results.sh");
         const string Commands = """
-            root=. only=''
+            root=. only='' record=.
+            . "${0%/*}/record.sh"
             . "$0"
             count_tests .
             report
@@ -68,7 +69,7 @@ public sealed class CountingTestResults
     }
 
     [Fact]
-    public async Task skipped_tests_get_one_line_and_slow_tests_go_into_the_notes()
+    public async Task a_run_ends_with_its_slowest_tests_and_one_line_for_skipped_tests()
     {
         const string Results = """
             <UnitTestResult id="1" testName="Slow.test" duration="00:01:05.1" outcome="Passed" />
@@ -76,7 +77,8 @@ public sealed class CountingTestResults
               <Message>there is no disk</Message>
             """;
         const string TwoStages = """
-            root=. only=''
+            root=. only='' record=.
+            . "${0%/*}/record.sh"
             . "$0"
             count_tests .
             count_tests .
@@ -91,12 +93,10 @@ public sealed class CountingTestResults
 
         var output = await OtherProgram.Run(folder, "bash", "-c", TwoStages, script);
 
-        var notes = await File.ReadAllTextAsync(Path.Combine(folder, "artifacts", "trials.txt"));
         Assert.Equal(
             ["== skipped: 2 tests, because there is no disk", "14 passed, 0 failed"],
             output.TrimEnd().Split('\n')[^2..]
         );
-        Assert.DoesNotContain("Slow.test", output, StringComparison.Ordinal);
-        Assert.Contains("65 s Slow.test", notes, StringComparison.Ordinal);
+        Assert.Contains("== the slowest tests\n    65 s Slow.test", output, StringComparison.Ordinal);
     }
 }

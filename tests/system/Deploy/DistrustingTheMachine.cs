@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>What goes wrong on the machine does not reach its copy, and the manual's steps bring it back.</summary>
-[Trait("Size", "long")]
+[Trait("Size", "packages")]
 [Collection(nameof(DebianMachine))]
 public sealed class DistrustingTheMachine : DebianCopyTest
 {

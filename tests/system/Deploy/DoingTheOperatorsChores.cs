@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>The package's copy over SSH, its weekly trial, its check for old data, and undoing a restore.</summary>
-[Trait("Size", "long")]
+[Trait("Size", "packages")]
 [Collection(nameof(DebianMachine))]
 public sealed class DoingTheOperatorsChores : DebianCopyTest
 {

@@ -1,6 +1,6 @@
 namespace NetworkBackend.Tests.Deploy;
 
-[Trait("Size", "long")]
+[Trait("Size", "packages")]
 [Collection(nameof(DebianMachine))]
 public sealed class EncryptingTheCopy : DebianCopyTest
 {

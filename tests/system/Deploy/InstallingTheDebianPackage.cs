@@ -4,7 +4,7 @@ using NetworkBackend.Tests.Running;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>The manual's commands for the Debian package, with a real apt, systemd and Caddy.</summary>
-[Trait("Size", "long")]
+[Trait("Size", "packages")]
 [Collection(nameof(DebianMachine))]
 public sealed class InstallingTheDebianPackage : DebianPackageTest
 {

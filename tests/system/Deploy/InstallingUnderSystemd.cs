@@ -1,7 +1,7 @@
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>The commands of deploy/systemd/README.md, under a real systemd and behind a real nginx.</summary>
-[Trait("Size", "long")]
+[Trait("Size", "packages")]
 [Collection(nameof(DebianMachine))]
 public sealed class InstallingUnderSystemd : IAsyncLifetime
 {

@@ -6,6 +6,7 @@ using Npgsql;
 
 namespace NetworkBackend.Tests.Deploy;
 
+[Trait("Size", "long")]
 public class MakingTheDatabaseRole
 {
     /// <summary>The script that compose gives to PostgreSQL's image, on a server that has just been made.</summary>

@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Deploy;
 /// <summary>
 /// Paths, troubles, updates of .NET and a move to a new machine, as the package's operator meets them.
 /// </summary>
-[Trait("Size", "long")]
+[Trait("Size", "packages")]
 [Collection(nameof(DebianMachine))]
 public sealed class OperatingTheDebianPackage : DebianPackageTest
 {

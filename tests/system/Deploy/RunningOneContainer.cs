@@ -32,7 +32,7 @@ public class RunningOneContainer
     public void the_crontab_only_makes_the_nightly_backup() =>
         Assert.Matches("^docker exec .* --backup-to /home/app/backups$", CronCommands());
 
-    [ProgramFact("/usr/bin/unshare", "/usr/sbin/ip"), Trait("Size", "long")]
+    [ProgramFact("/usr/bin/unshare", "/usr/sbin/ip"), Trait("Size", "packages")]
     public async Task a_backup_is_restored_after_an_upgrade_and_on_another_machine()
     {
         Skipping.Unless(Environment.UserName == "root", "only root can mount a file system");

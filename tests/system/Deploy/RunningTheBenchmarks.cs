@@ -4,7 +4,7 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>Benchmarks run seldom, so a change can break them unnoticed. No figure is asserted.</summary>
-[Trait("Size", "long")]
+[Trait("Size", "packages")]
 public partial class RunningTheBenchmarks
 {
     private static readonly TimeSpan timeout = TimeSpan.FromMinutes(25);

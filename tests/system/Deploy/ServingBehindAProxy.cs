@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Deploy;
 /// <summary>
 /// The examples in deploy/proxy, on loopback with a local certificate. Of Compose's two gateways, one is down.
 /// </summary>
-[Trait("Size", "long")]
+[Trait("Size", "packages")]
 public sealed class ServingBehindAProxy : IDisposable
 {
     private const string Caddy = "/usr/bin/caddy";

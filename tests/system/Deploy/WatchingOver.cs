@@ -8,6 +8,7 @@ using Collector = NetworkBackend.Tests.Telemetry.Collector;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>Alerts and dashboards against what the program tells while it runs.</summary>
+[Trait("Size", "long")]
 public class WatchingOver
 {
     /// <summary>

@@ -7,6 +7,7 @@ using NetworkBackend.Tests.Site;
 namespace NetworkBackend.Tests.Desk;
 
 /// <summary>A sick day with a group, a course with twelve people to call, and a meeting online.</summary>
+[Trait("Size", "long")]
 public class LivingADayOnAPhone(LivingADayOnAPhone.SiteWithClock site) : IClassFixture<LivingADayOnAPhone.SiteWithClock>
 {
     private const int PhoneHeight = 844;

@@ -5,6 +5,7 @@ using NetworkBackend.Tests.Site;
 
 namespace NetworkBackend.Tests.Desk;
 
+[Trait("Size", "long")]
 public partial class SharingTheWeekOnAPhone(LivingADayOnAPhone.SiteWithClock site)
     : IClassFixture<LivingADayOnAPhone.SiteWithClock>
 {

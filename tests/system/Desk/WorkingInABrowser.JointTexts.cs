@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Desk;
 /// <summary>Three centres and a member write an op-ed, and prepare an oral hearing, on their phones.</summary>
 public partial class WorkingInABrowser
 {
-    [BrowserFact, Trait("Size", "long")]
+    [BrowserFact]
     public async Task several_organisations_write_an_op_ed_and_oral_hearing_notes_together()
     {
         await using var lead = await Author.SignIn(site, "kbt");

@@ -59,7 +59,7 @@ public partial class WorkingInABrowser
         await letter.EqualsAFreshLoad();
     }
 
-    [BrowserFact, Trait("Size", "long")]
+    [BrowserFact]
     public async Task a_double_tap_sends_one_answer_and_misses_the_next_suggestion()
     {
         const string TapTwice = """
@@ -83,7 +83,7 @@ public partial class WorkingInABrowser
         Assert.Equal("1 shield", result);
     }
 
-    [BrowserFact, Trait("Size", "long")]
+    [BrowserFact]
     public async Task text_that_is_typed_during_an_answer_keeps_its_field_and_the_focus()
     {
         const string HoldNextResponse = """
@@ -110,7 +110,7 @@ public partial class WorkingInABrowser
         await Assertions.Expect(letter.CommentField(3)).ToHaveValueAsync("Husk tallene");
     }
 
-    [BrowserFact, Trait("Size", "long")]
+    [BrowserFact]
     public async Task a_new_suggestions_editor_works_after_an_answer()
     {
         await using var letter = await OpenLetter.WithSuggestions(site, count: 1);
@@ -133,7 +133,7 @@ public partial class WorkingInABrowser
         await letter.EqualsAFreshLoad();
     }
 
-    [BrowserFact, Trait("Size", "long")]
+    [BrowserFact]
     public async Task a_refused_answer_shows_the_reason_and_keeps_typed_text()
     {
         await using var letter = await OpenLetter.WithSuggestions(site, count: 3);
@@ -154,7 +154,7 @@ public partial class WorkingInABrowser
         await letter.EqualsAFreshLoad();
     }
 
-    [BrowserFact, Trait("Size", "long")]
+    [BrowserFact]
     public async Task an_answer_after_the_session_has_ended_leaves_the_letter()
     {
         await using var letter = await OpenLetter.WithSuggestions(site, count: 1);

@@ -80,7 +80,7 @@ public partial class WorkingInABrowser
     public Task typed_text_in_the_new_response_form_survives_every_kind_of_interruption() =>
         LoseText(["/desk/sagatun/svar/ny"], ways.Keys);
 
-    [BrowserFact, Trait("Size", "long")]
+    [BrowserFact]
     public async Task typed_text_in_every_desk_form_survives_every_kind_of_interruption() =>
         await LoseText((await Addresses()).Where(it => it.StartsWith("/desk/", StringComparison.Ordinal)), ways.Keys);
 
@@ -197,7 +197,7 @@ public partial class WorkingInABrowser
     }
 
     /// <summary>Version 0.3 kept text in the browser only.</summary>
-    [BrowserFact, Trait("Size", "long")]
+    [BrowserFact]
     public async Task unsaved_text_in_local_storage_from_an_earlier_version_is_restored()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });

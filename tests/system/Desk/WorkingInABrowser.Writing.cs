@@ -126,7 +126,7 @@ public partial class WorkingInABrowser
     }
 
     /// <summary>By keyboard alone: Tab leads to the text, and Shift+Tab from there to the buttons.</summary>
-    [FirefoxFact, Trait("Size", "long")]
+    [FirefoxFact]
     public async Task the_rich_text_editor_produces_the_expected_markdown_in_firefox()
     {
         await using var firefox = await Firefox.Start();

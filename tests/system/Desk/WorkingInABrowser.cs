@@ -7,6 +7,7 @@ using NetworkBackend.Tests.Site;
 namespace NetworkBackend.Tests.Desk;
 
 /// <summary>What takes a browser with scripts. The journeys themselves pass without.</summary>
+[Trait("Size", "long")]
 public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<SiteInABrowser>
 {
     // csharpier-ignore
@@ -28,7 +29,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
             )
         );
 
-    [BrowserFact, Trait("Size", "long")]
+    [BrowserFact]
     public async Task no_desk_page_has_an_accessibility_violation_in_light_or_dark_mode()
     {
         var all = await Addresses();

@@ -4,7 +4,7 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Tests.Desk;
 
 /// <summary>The main journeys in the engine of iPhones.</summary>
-[Trait("Size", "long")]
+[Trait("Size", "packages")]
 public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGateway>
 {
     private const string Editor = "//*[@contenteditable]";

@@ -6,6 +6,7 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Desk;
 
 /// <summary>A load balancer sends each request to another gateway; PostgreSQL is behind them.</summary>
+[Trait("Size", "long")]
 [Collection("cluster")]
 public class WorkingOnTwoGateways
 {

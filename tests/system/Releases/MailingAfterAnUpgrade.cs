@@ -8,7 +8,7 @@ using NetworkBackend.Tests.Silo;
 namespace NetworkBackend.Tests.Releases;
 
 /// <summary>Release 0.10.0 had other names for the tasks that it had e-mailed, and e-mailed fewer kinds.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class MailingAfterAnUpgrade
 {
     private static readonly Release release = new("0.10.0");

@@ -12,28 +12,32 @@ namespace NetworkBackend.Tests.Releases;
 [Collection("releases")]
 public class ReadingWhatAReleaseWrote
 {
-    public static TheoryData<string> Versions => Release.Versions;
+    /// <summary>The oldest data passes every migration, and the newest has every feature.</summary>
+    public static TheoryData<string, string> OldestAndNewest => ToRows(Ends());
 
-    public static TheoryData<string, string> Variants => OtherData(Release.All);
+    public static TheoryData<string, string> Others => ToRows(AllData().Except(Ends()));
 
-    /// <summary>
-    /// The oldest data passes every migration, and the newest has every feature. A short run reads the releases between
-    /// them only on PostgreSQL.
-    /// </summary>
-    public static TheoryData<string> VersionsOnSqlite =>
-        Trials.AreLong ? Versions : [Release.All[0].Version, Release.All[^1].Version];
-
-    [Theory, MemberData(nameof(VersionsOnSqlite))]
-    public async Task a_releases_golden_data_verifies_and_gives_the_recorded_responses(string version)
+    /// <summary>The oldest release, the newest, and some that the seed draws.</summary>
+    public static TheoryData<string> DrawnVersions
     {
-        await using var data = GoldenData.Load(new(version));
-        Assert.NotEmpty(data.Rows("SELECT name FROM grain_state WHERE payload IS NOT NULL"));
-
-        Assert.Equal(0, (await data.Home.RunCommand("--verify")).Code);
-        await AnswersAsThen(version, data, data.Home);
-        AssertSourcesOfAnnouncements(data);
-        Assert.Equal(0, (await data.Home.RunCommand("--verify")).Code);
+        get
+        {
+            Release[] between = [.. Release.All[1..^1]];
+            new Random(Trials.Seed).Shuffle(between);
+            Release[] drawn = [Release.All[0], Release.All[^1], .. between.Take(Trials.Size(0, 1, between.Length))];
+            return [.. drawn.Select(it => it.Version)];
+        }
     }
+
+    [Theory, MemberData(nameof(OldestAndNewest))]
+    public Task the_oldest_and_newest_golden_data_verify_and_give_the_recorded_responses(
+        string version,
+        string variant
+    ) => VerifyAndCompare(new(version), variant);
+
+    [Theory, MemberData(nameof(Others)), Trait("Size", "long")]
+    public Task all_other_golden_data_verifies_and_gives_the_recorded_responses(string version, string variant) =>
+        VerifyAndCompare(new(version), variant);
 
     /// <summary>Tasks and e-mail about activities come from these rows. Older releases lack some tables.</summary>
     [Fact, Trait("Size", "long")]
@@ -59,21 +63,7 @@ public class ReadingWhatAReleaseWrote
         string[] Notifications() => [.. data.Rows(Query).Select(it => string.Join(' ', it))];
     }
 
-    [PostgresTheory, MemberData(nameof(Variants))]
-    public async Task each_variant_of_a_releases_golden_data_verifies_and_gives_the_recorded_responses(
-        string version,
-        string variant
-    )
-    {
-        Release release = new(version);
-        await using var data = await GoldenData.Load(release, variant);
-
-        Assert.Equal(0, (await data.Home.RunCommand("--verify")).Code);
-        await using var server = await data.Home.StartAt(GoldenAnswers.TimeOf(release, variant));
-        Same(await GoldenAnswers.Compare(release, server, data.OperatorKey, variant));
-    }
-
-    [Theory, MemberData(nameof(Versions)), Trait("Size", "long")]
+    [Theory, MemberData(nameof(DrawnVersions)), Trait("Size", "long")]
     public async Task golden_data_gives_the_recorded_responses_without_snapshots(string version)
     {
         await using var data = GoldenData.Load(new(version));
@@ -82,7 +72,7 @@ public class ReadingWhatAReleaseWrote
         await AnswersAsThen(version, data, data.Home);
     }
 
-    [Theory, MemberData(nameof(Versions)), Trait("Size", "long")]
+    [Theory, MemberData(nameof(DrawnVersions)), Trait("Size", "long")]
     public async Task golden_data_gives_the_recorded_responses_after_a_read_model_rebuild(string version)
     {
         await using var data = GoldenData.Load(new(version));
@@ -94,7 +84,7 @@ public class ReadingWhatAReleaseWrote
         Assert.Empty(data.Rows("SELECT name FROM installation WHERE name = 'rebuild-due'"));
     }
 
-    [Theory, MemberData(nameof(Versions)), Trait("Size", "long")]
+    [Theory, MemberData(nameof(DrawnVersions)), Trait("Size", "long")]
     public async Task golden_data_gives_the_recorded_responses_after_a_migration_to_postgres(string version)
     {
         Skipping.Unless(Databases.HasPostgres, PostgresServer.Missing);
@@ -107,30 +97,56 @@ public class ReadingWhatAReleaseWrote
         await AnswersAsThen(version, data, target);
     }
 
-    /// <summary>
-    /// What was written on PostgreSQL. Long runs add what was written without Orleans, as long as a release could run
-    /// that way.
-    /// </summary>
-    private static TheoryData<string, string> OtherData(IEnumerable<Release> releases)
+    private static IEnumerable<(string Version, string Variant)> AllData() =>
+        Release.All.SelectMany(release => release.Variants.Select(variant => (release.Version, variant)));
+
+    /// <summary>The first and the last data of each database.</summary>
+    private static IEnumerable<(string Version, string Variant)> Ends() =>
+        AllData()
+            .Where(it => it.Variant is "" or "postgres")
+            .GroupBy(it => it.Variant)
+            .SelectMany(it => new[] { it.First(), it.Last() });
+
+    private static TheoryData<string, string> ToRows(IEnumerable<(string Version, string Variant)> data)
     {
-        TheoryData<string, string> others = [];
-        foreach (var release in releases)
+        TheoryData<string, string> rows = [];
+        foreach (var (version, variant) in data)
         {
-            foreach (var variant in release.Variants.Where(it => it == "postgres" || (Trials.AreLong && it.Length > 0)))
-            {
-                others.Add(release.Version, variant);
-            }
+            rows.Add(version, variant);
         }
 
-        return others;
+        return rows;
+    }
+
+    private static async Task VerifyAndCompare(Release release, string variant)
+    {
+        await using var data = await GoldenData.Load(release, variant);
+        var isOnSqlite = variant.Length == 0;
+        if (isOnSqlite)
+        {
+            Assert.NotEmpty(data.Rows("SELECT name FROM grain_state WHERE payload IS NOT NULL"));
+        }
+
+        Assert.Equal(0, (await data.Home.RunCommand("--verify")).Code);
+        await AnswersAsThen(release.Version, data, data.Home, variant);
+        if (isOnSqlite)
+        {
+            AssertSourcesOfAnnouncements(data);
+            Assert.Equal(0, (await data.Home.RunCommand("--verify")).Code);
+        }
     }
 
     private static void Same(string differences) => Assert.True(differences.Length == 0, differences);
 
-    private static async Task AnswersAsThen(string version, GoldenData data, Installation installation)
+    private static async Task AnswersAsThen(
+        string version,
+        GoldenData data,
+        Installation installation,
+        string variant = ""
+    )
     {
-        await using var server = await installation.StartAt(GoldenAnswers.TimeOf(new(version)));
-        Same(await GoldenAnswers.Compare(new(version), server, data.OperatorKey));
+        await using var server = await installation.StartAt(GoldenAnswers.TimeOf(new(version), variant));
+        Same(await GoldenAnswers.Compare(new(version), server, data.OperatorKey, variant));
         Assert.Equal(0, await server.Stop());
     }
 

@@ -31,7 +31,7 @@ public partial class VisitingInABrowser
         await AssertReadableWhenEnlarged(page, [.. pages, signUp, .. pages.Select(it => In("/en", it)), englishSignUp]);
     }
 
-    [BrowserFact, Trait("Size", "long")]
+    [BrowserFact]
     public async Task no_word_is_broken_at_200_percent_text_size_on_any_page()
     {
         await using var context = await site.Browser.NewContextAsync();

@@ -5,10 +5,11 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Site;
 
+[Trait("Size", "long")]
 public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixture<SiteInAnOrdinaryWeek>
 {
     /// <summary>Every kind of page with everything that can be on it, and what stands for a missing one.</summary>
-    [BrowserFact, Trait("Size", "long")]
+    [BrowserFact]
     public async Task no_public_page_has_an_accessibility_violation_in_light_or_dark_mode()
     {
         var all = await Addresses();

@@ -10,6 +10,7 @@ namespace NetworkBackend.Tests.Start;
 /// A certificate by an authority that vouches for the one who signs it, as the usual issuers do, in the files of a
 /// test.
 /// </summary>
+[Trait("Size", "long")]
 public sealed class AnsweringByTls : IDisposable
 {
     private readonly ECDsa _key = ECDsa.Create(ECCurve.NamedCurves.nistP256);

@@ -5,6 +5,7 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Tests.Start;
 
 /// <summary>The start that only makes the database ready.</summary>
+[Trait("Size", "long")]
 public class PreparingADatabase
 {
     private const string Nothing = "Nothing to do: the database is ready for this version.";

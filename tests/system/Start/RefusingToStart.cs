@@ -4,6 +4,7 @@ using System.Net.Sockets;
 namespace NetworkBackend.Tests.Start;
 
 /// <summary>Each with exit code 1, one sentence on the standard error, and nothing on the standard output.</summary>
+[Trait("Size", "long")]
 public class RefusingToStart
 {
     [Theory]

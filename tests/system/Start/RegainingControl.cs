@@ -2,6 +2,7 @@ using System.Net;
 
 namespace NetworkBackend.Tests.Start;
 
+[Trait("Size", "long")]
 public class RegainingControl
 {
     [Fact]

@@ -5,6 +5,7 @@ using Npgsql;
 namespace NetworkBackend.Tests.Start;
 
 /// <summary>A process that is no member of a cluster is the only one on a PostgreSQL database.</summary>
+[Trait("Size", "long")]
 public class SharingADatabase
 {
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]

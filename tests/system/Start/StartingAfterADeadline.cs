@@ -5,6 +5,7 @@ using System.Text.Json;
 namespace NetworkBackend.Tests.Start;
 
 /// <summary>A process that is killed has nothing in its memory that somebody would have to remember.</summary>
+[Trait("Size", "long")]
 public class StartingAfterADeadline
 {
     [Theory, OnDatabases]

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Start;
 
 public class StartingAndStopping
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases)), Trait("Size", "long")]
     public async Task a_start_prints_the_url_the_database_and_the_path_of_the_operator_key(DatabaseKind kind)
     {
         await using var database = await Databases.CreateEmpty(kind);
@@ -35,7 +35,7 @@ public class StartingAndStopping
         Assert.DoesNotContain(server.OperatorKey, server.Output + server.Errors, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Trait("Size", "long")]
     public async Task the_demo_network_is_loaded_only_at_the_first_start()
     {
         await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
@@ -79,7 +79,7 @@ public class StartingAndStopping
         );
     }
 
-    [Fact]
+    [Fact, Trait("Size", "long")]
     public async Task a_start_without_the_demo_network_has_no_centres()
     {
         await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
@@ -110,7 +110,7 @@ public class StartingAndStopping
         Assert.Equal(HttpStatusCode.OK, (await second.Client.GetAsync("/v1/centres/kbt")).StatusCode);
     }
 
-    [Fact]
+    [Fact, Trait("Size", "long")]
     public async Task a_removed_operator_key_file_is_not_written_again()
     {
         await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
@@ -129,6 +129,7 @@ public class StartingAndStopping
     [Theory]
     [InlineData("TERM")]
     [InlineData("INT")]
+    [Trait("Size", "long")]
     public async Task a_stop_signal_ends_the_server_with_exit_code_0(string signal)
     {
         await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
@@ -140,7 +141,7 @@ public class StartingAndStopping
         server.AssertNoComplaints();
     }
 
-    [Fact]
+    [Fact, Trait("Size", "long")]
     public async Task a_request_in_flight_completes_before_the_server_stops()
     {
         await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
@@ -163,7 +164,7 @@ public class StartingAndStopping
         Assert.Equal(HttpStatusCode.Created, (await underWay).StatusCode);
     }
 
-    [Fact]
+    [Fact, Trait("Size", "long")]
     public async Task during_the_drain_delay_the_server_reports_not_ready_but_still_serves_requests()
     {
         await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);

@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Start;
 /// <summary>
 /// What deploy/cluster.sh refuses, before it starts anything. <c>RunningTheClusterScript</c> runs it.
 /// </summary>
+[Trait("Size", "long")]
 public sealed class TheClusterScript : IDisposable
 {
     /// <summary>Never used, because each start is refused before.</summary>

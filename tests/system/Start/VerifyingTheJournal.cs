@@ -4,6 +4,7 @@ using System.Net.Http.Json;
 namespace NetworkBackend.Tests.Start;
 
 /// <summary>The start that only verifies.</summary>
+[Trait("Size", "long")]
 public class VerifyingTheJournal
 {
     [Theory, OnDatabases]

@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Storage;
 /// A server that hangs, or whose machine is lost, when it has sent a part of its statements. It has the lock that every
 /// write needs.
 /// </summary>
+[Trait("Size", "long")]
 public class HangingWhileSending
 {
     private static readonly Statement[] batch =

@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Telemetry;
 
+[Trait("Size", "long")]
 public class FollowingARequest
 {
     private const string Trace = "0af7651916cd43dd8448eb211c80319c";

@@ -8,6 +8,7 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Telemetry;
 
+[Trait("Size", "long")]
 public class WatchingAHealthyServer
 {
     private static readonly string[] gauges =

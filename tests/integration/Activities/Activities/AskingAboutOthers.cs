@@ -10,13 +10,13 @@ namespace NetworkBackend.Tests.Activities;
 /// Whoever asks about somebody else is refused with the same answer and after the same work, so that neither says
 /// whether that person takes part.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class AskingAboutOthers
 {
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly ActivityId id = new("act-aaaaaaaaaaaa");
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_refused_lookup_makes_the_same_database_reads_whether_or_not_the_registration_exists(
         DatabaseKind kind
     )
@@ -38,7 +38,7 @@ public class AskingAboutOthers
         Assert.Equal(await Asked(nobodys), await Asked(hers));
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_refused_registration_makes_the_same_database_reads_whether_or_not_the_person_has_a_seat(
         DatabaseKind kind
     )

@@ -14,7 +14,7 @@ namespace NetworkBackend.Tests.Activities;
 /// Through the whole silo, on both databases: one update, in the feeds of those who arrange it, and in no other
 /// centre's.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class InFeeds
 {
     private static readonly CancellationToken none = CancellationToken.None;

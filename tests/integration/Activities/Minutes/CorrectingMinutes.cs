@@ -11,7 +11,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Minutes;
 
 /// <summary>Minutes and notes name a participant. Somebody corrects them, and then the report is published.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class CorrectingMinutes
 {
     private static readonly CancellationToken none = CancellationToken.None;

@@ -9,7 +9,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Minutes;
 
 /// <summary>Group work and minutes, from before the activity until it is reported, through the silo.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class ReadingWhatCameOfIt
 {
     private static readonly CancellationToken none = CancellationToken.None;

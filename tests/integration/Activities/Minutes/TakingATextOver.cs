@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Minutes;
 /// What a table wrote becomes a section of a joint response, and minutes an update, and everybody can see where it
 /// comes from.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class TakingATextOver
 {
     private static readonly CancellationToken none = CancellationToken.None;

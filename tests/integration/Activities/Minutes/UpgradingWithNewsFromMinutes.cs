@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Minutes;
 [Trait("Size", "rest")]
 public sealed class UpgradingWithNewsFromMinutes(RunningGateway shared)
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public Task the_migration_finds_the_news_made_from_each_activitys_minutes(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, shared, async gateway =>
         {

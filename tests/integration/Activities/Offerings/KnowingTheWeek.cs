@@ -6,7 +6,7 @@ using NetworkBackend.Tests.Silo;
 namespace NetworkBackend.Tests.Offerings;
 
 /// <summary>A group on Mondays and Thursdays from March to May 2027, closed on public holidays.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class KnowingTheWeek
 {
     private static readonly CancellationToken none = CancellationToken.None;

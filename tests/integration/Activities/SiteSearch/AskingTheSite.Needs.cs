@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.SiteSearch;
 /// <summary>Questions whose words no offering has. A part of the class, so that they share its servers.</summary>
 public partial class AskingTheSite
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_need_finds_its_offerings_in_the_visitors_words(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -22,7 +22,7 @@ public partial class AskingTheSite
         await site.Finds("«insomnia»");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_repeated_need_follows_each_change_of_its_offerings(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -39,7 +39,7 @@ public partial class AskingTheSite
         await site.Finds("crochet");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_page_names_the_need_and_the_api_reads_no_need(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -51,7 +51,7 @@ public partial class AskingTheSite
         Assert.Empty((await site.Public.Get("/v1/search?q=nervous")).Items);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task news_with_the_words_stays_below_the_offerings_of_their_need(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -61,7 +61,7 @@ public partial class AskingTheSite
         await site.Finds("utredning fobier", "Utredning om fobier", "Sosial angst");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task news_with_a_word_of_degree_hides_no_offering_of_the_need(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -70,7 +70,7 @@ public partial class AskingTheSite
         await site.Finds("har ofte hjertebank", "Sosial angst", "Ofte hjertebank");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_relative_gets_the_offerings_for_her_kind_of_relative_first(DatabaseKind kind)
     {
         const string General = "Når noen ruser seg";
@@ -95,7 +95,7 @@ public partial class AskingTheSite
         await site.EndOfferings(added);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task in_a_crisis_centres_stand_before_the_offerings_of_the_need(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -106,7 +106,7 @@ public partial class AskingTheSite
         Assert.Equal("Steder å gå", HeadingsIn(await site.Open("/sok?q=yoga&sted=selvmord"))[0]);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_victim_gets_the_helplines_and_no_course_for_those_who_frighten_others(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -128,7 +128,7 @@ public partial class AskingTheSite
         await site.EndOfferings(added);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_chance_hit_hides_no_offering_of_the_need(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -145,7 +145,7 @@ public partial class AskingTheSite
         await site.EndOfferings(added);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_offering_with_her_own_word_for_a_need_comes_first(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -159,7 +159,7 @@ public partial class AskingTheSite
         await site.EndOfferings(added);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_question_of_how_gets_the_text_with_its_title_first(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -171,7 +171,7 @@ public partial class AskingTheSite
         await site.EndOfferings(talk);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_word_of_a_need_is_no_village(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -187,7 +187,7 @@ public partial class AskingTheSite
         await site.EndOfferings(meeting);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_site_and_the_api_find_an_offering_by_its_languages(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -200,7 +200,7 @@ public partial class AskingTheSite
         }
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_week_near_a_town_gives_distances_and_keeps_its_order(DatabaseKind kind)
     {
         var site = await sites.On(kind);

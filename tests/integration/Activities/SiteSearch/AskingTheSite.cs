@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.SiteSearch;
 [Trait("Size", "rest")]
 public partial class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_town_or_postcode_keeps_the_hits_near_it_nearest_first(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -20,7 +20,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         );
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_day_puts_the_hits_that_are_on_then_first(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -32,7 +32,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.FindsFirst("yoga bergen neste uke", "Rolig yoga");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_date_alone_also_finds_the_news_about_it(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -40,7 +40,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.Finds("6. februar", "Samefolkets dag");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_day_with_an_open_house_is_not_called_empty(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -64,7 +64,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         Assert.Equal("Det som skjer", HeadingsIn(await site.Ask("tønsberg fredag"))[0]);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task hits_in_other_places_or_on_other_days_have_their_own_headings(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -82,14 +82,14 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         Assert.Contains("11. november", Assert.Single(TextsIn(cancelled, ".found li")), StringComparison.Ordinal);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task filters_hide_no_online_offering_and_no_news(DatabaseKind kind)
     {
         var site = await sites.On(kind);
         await site.Finds("sorg hamar mandag", "Sorg og savn", "Sorg på video", "Nytt hefte om sorg");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_place_alone_shows_centres_and_a_day_alone_its_agenda(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -104,7 +104,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         Assert.Equal(["Dette finnes nær Bergen"], HeadingsIn(await site.Ask("bergen i kveld")));
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task an_everyday_word_or_a_year_is_a_place_only_without_hits(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -115,7 +115,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.Finds("yoga stange", "Yoga og pust", "Yoga i skogen");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task words_of_asking_are_dropped_and_unknown_words_are_not(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -130,7 +130,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.Finds("dansekurs");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_word_without_hits_is_tried_as_parts_as_a_prefix_and_with_one_other_letter(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -144,7 +144,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.Finds("rolgi joga bergn");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task cafe_is_found_with_c_or_k(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -160,7 +160,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.Finds("en kaffe i tønsberg", "Mandagskafé");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task corrections_come_only_from_titles_that_are_public_now(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -177,7 +177,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         Assert.DoesNotContain("gunnhild", (await site.Ask("gunhild")).TextContent, StringComparison.OrdinalIgnoreCase);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_page_names_its_search_and_links_to_the_literal_one(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -189,7 +189,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         await site.Finds("yoga «hamar»");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task every_question_gets_the_same_card_first_and_is_never_told_that_nothing_fits(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -205,7 +205,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         }
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_crisis_lists_no_centre_twice(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -217,7 +217,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         Assert.Equal(centres.Distinct(), centres);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_surroundings_name_a_missing_word_but_no_sentence_or_word_of_danger(DatabaseKind kind)
     {
         const string Sentence = ".around h2 + p";
@@ -240,7 +240,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         }
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_place_has_a_field_to_which_a_town_in_the_question_moves(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -255,7 +255,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         Assert.Equal(["I dag kl. 13 · Hamar"], TextsIn(unknown, ".found h3 + p"));
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task everything_else_near_the_place_follows_the_hits_or_else_the_remote_offerings(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -272,7 +272,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         Assert.Equal(3, TextsIn(far, ".doors li").Length);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_api_gains_kinds_and_audiences_and_reads_no_question(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -287,7 +287,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         }
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task both_lists_continue_without_gaps_or_repeats(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -306,7 +306,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         );
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_longest_and_the_hardest_questions_need_at_most_five_times_the_searches_of_an_ordinary_one(
         DatabaseKind kind
     )
@@ -329,7 +329,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         }
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_closed_day_on_the_centres_page_names_a_listed_activity_in_the_house(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -358,7 +358,7 @@ public partial class AskingTheSite(SearchedSites sites) : IClassFixture<Searched
         Assert.Equal("Stengt", days[5].TextContent);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_filtered_week_omits_its_empty_days(DatabaseKind kind)
     {
         var site = await sites.On(kind);

@@ -7,14 +7,14 @@ using NetworkBackend.Tests.Restores;
 
 namespace NetworkBackend.Tests.SiteSearch;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class FindingAResponsesText
 {
     private const int Sections = 3;
     private const string Text = "Ingen bør miste husleiegarantien.^[Se *Bolig i praksis*.]";
     private const string Excerpt = "Ingen bør miste husleiegarantien. [Se Bolig i praksis.]";
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_section_is_found_from_submission_to_erasure_also_across_an_upgrade_and_a_restore(
         DatabaseKind kind
     )

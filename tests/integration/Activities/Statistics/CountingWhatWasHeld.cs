@@ -5,7 +5,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Statistics;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class CountingWhatWasHeld
 {
     private static readonly CancellationToken none = CancellationToken.None;

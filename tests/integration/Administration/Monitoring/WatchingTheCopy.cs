@@ -15,7 +15,7 @@ using Npgsql;
 namespace NetworkBackend.Tests.Monitoring;
 
 /// <summary>The server's part of the hourly job. The long tests of the Debian package run it with rsync.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class WatchingTheCopy : IDisposable
 {
     private const string LaterErasure = "1 person - per-later";

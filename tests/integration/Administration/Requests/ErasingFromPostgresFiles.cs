@@ -19,7 +19,7 @@ public class ErasingFromPostgresFiles
     private static readonly DateTimeOffset night = new(2026, 1, 15, 3, 30, 0, TimeSpan.FromHours(1));
     private static readonly DateTimeOffset day = night.AddHours(12);
 
-    [PostgresFact]
+    [PostgresFact, Trait("Size", "long")]
     public async Task erased_names_leave_the_postgres_data_files_after_the_nightly_rewrite()
     {
         await using var database = await DemoDatabase.Create(DatabaseKind.Postgres);

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Requests;
 [Trait("Size", "rest")]
 public class ForgettingFormerColleagues
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_former_colleague_is_erased_a_month_after_the_last_role_ended(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);

@@ -11,7 +11,7 @@ public class ForgettingUnsavedTexts
 {
     private static readonly Caller kari = TestCaller.Editor(Sagatun, new("per-typist0000"));
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task an_unsaved_text_is_deleted_within_a_month(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);
@@ -50,7 +50,7 @@ public class ForgettingUnsavedTexts
     /// <summary>
     /// Requests of one page can overtake each other, and another window can have gone on with the text.
     /// </summary>
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_newest_unsaved_text_is_kept_when_requests_arrive_out_of_order(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);

@@ -6,7 +6,7 @@ using static NetworkBackend.Tests.Activities.Example;
 namespace NetworkBackend.Tests.Requests;
 
 /// <summary>A colleague leaves one centre and begins at another, whose leader can make a key in her name.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class MovingToAnotherCentre
 {
     private static readonly PersonId eva = new("per-moving0000");

@@ -34,7 +34,7 @@ public class RestoringErasedTexts
     );
 
     /// <summary>The corrections are lost, so that the names are in the current texts of the backup.</summary>
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_restore_does_not_bring_back_texts_erased_after_the_backup(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);

@@ -14,7 +14,7 @@ namespace NetworkBackend.Tests.Requests;
 [Trait("Size", "rest")]
 public class RestoringWhatWasErased
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_restore_does_not_bring_back_people_erased_after_the_backup(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);
@@ -56,7 +56,7 @@ public class RestoringWhatWasErased
         }
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_erasure_log_contains_ids_but_no_names(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);
@@ -125,7 +125,7 @@ public class RestoringWhatWasErased
                 .Succeeds();
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_restore_does_not_bring_back_an_activitys_erased_photo(DatabaseKind kind)
     {
         PictureId photo = new("pic-eeeeeeeeeeee");

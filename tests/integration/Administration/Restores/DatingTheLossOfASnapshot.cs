@@ -4,7 +4,7 @@ using NetworkBackend.Silo.Storage;
 namespace NetworkBackend.Tests.Restores;
 
 /// <summary>The snapshot starts as usual, as a provider's machine does, before anybody declares the restore.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class DatingTheLossOfASnapshot
 {
     [Theory, OnDatabases]

@@ -6,10 +6,10 @@ using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
 namespace NetworkBackend.Tests.Restores;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class HearingOfARestore
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_restore_is_made_known_to_staff_participants_operators_and_api_clients(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();

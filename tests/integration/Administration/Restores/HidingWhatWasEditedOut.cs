@@ -14,7 +14,7 @@ public class HidingWhatWasEditedOut
     private const string Name = NamedItems.Name;
     private const string Heading = "Tekst, bilder eller filer er tatt bort";
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_restore_hides_edited_parts_of_every_kind_of_item_until_staff_show_them_again(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
@@ -132,7 +132,7 @@ public class HidingWhatWasEditedOut
         Assert.Single(notes, it => it.Hidden?.Part.Text == $"{Name} forteller.");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_upgrade_after_a_rollback_repeats_skipped_lines_of_unchanged_items_only(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);

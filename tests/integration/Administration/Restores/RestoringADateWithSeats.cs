@@ -3,7 +3,7 @@ using NetworkBackend.Agendas;
 namespace NetworkBackend.Tests.Restores;
 
 /// <summary>Kari has a seat on one date of a daily drop-in that costs 20 kroner.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class RestoringADateWithSeats
 {
     [Theory, OnDatabases]

@@ -3,10 +3,10 @@ using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
 namespace NetworkBackend.Tests.Restores;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class RestoringAMovedActivity
 {
-    [Fact, Trait("Size", "long")]
+    [Fact]
     public async Task after_a_restore_a_moved_course_says_ring_first_until_staff_enter_its_next_start()
     {
         await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
@@ -45,7 +45,7 @@ public class RestoringAMovedActivity
         Assert.DoesNotContain("schedule-lost", await server.ReadText(activity), StringComparison.Ordinal);
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task after_a_restore_a_moved_activity_says_ring_first_until_staff_enter_time_and_place(
         DatabaseKind kind
     )

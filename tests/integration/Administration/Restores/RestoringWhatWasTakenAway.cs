@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Restores;
 [Trait("Size", "rest")]
 public class RestoringWhatWasTakenAway
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_restore_repeats_removals_made_after_the_backup_and_brings_back_everything_else(
         DatabaseKind kind
     )

@@ -1,6 +1,6 @@
 namespace NetworkBackend.Tests.Restores;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class ReturningFromDowntime
 {
     [Theory, OnDatabases]

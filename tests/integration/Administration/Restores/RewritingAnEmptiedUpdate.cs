@@ -2,7 +2,7 @@ using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
 namespace NetworkBackend.Tests.Restores;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class RewritingAnEmptiedUpdate
 {
     [Theory, OnDatabases]

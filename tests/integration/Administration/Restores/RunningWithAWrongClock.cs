@@ -11,7 +11,7 @@ public class RunningWithAWrongClock
 {
     private static readonly TimeSpan year = TimeSpan.FromDays(365);
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task after_a_clock_jump_retention_erasure_waits_for_confirmation_and_a_restore_undoes_it(
         DatabaseKind kind
     )
@@ -42,7 +42,7 @@ public class RunningWithAWrongClock
         Assert.DoesNotContain("per@", await server.ReadText(erased), StringComparison.Ordinal);
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "long")]
     public async Task reminders_are_still_sent_after_a_clock_jump_is_corrected(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);

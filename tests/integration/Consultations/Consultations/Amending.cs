@@ -5,7 +5,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>Amendments and comments through the whole silo, on both databases.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class Amending
 {
     private const string Text = "Vi støtter forslaget. Vi ber om mer tid. Vi takker.\n";

@@ -6,13 +6,13 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>Through the whole silo, on both databases.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class AskingForWhatIsNotThere
 {
     private static readonly ConsultationId id = new("con-aaaaaaaaaaaa");
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_missing_consultation_section_or_amendment_is_refused_with_its_code_and_stores_nothing(
         DatabaseKind kind
     )

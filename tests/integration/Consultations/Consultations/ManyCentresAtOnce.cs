@@ -13,7 +13,7 @@ namespace NetworkBackend.Tests.Consultations;
 /// Centres edit, amend, sign, reopen and move the deadline of one response at the same time, at random but from
 /// a seed. The journal, read afterwards by a model that knows no decision, says what each of them had before its eyes.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class ManyCentresAtOnce
 {
     private const int Writers = 6;

@@ -14,7 +14,7 @@ public class TellingHowFarItIs
     private static readonly DateTimeOffset deadline = new(2025, 6, 1, 10, 0, 0, TimeSpan.Zero);
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_signing_forecast_is_shown_only_to_parties(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);

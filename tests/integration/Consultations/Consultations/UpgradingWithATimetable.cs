@@ -9,7 +9,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>Release 0.14.0 froze a text by its timetable, and had nothing due for it until its sign-off stop.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class UpgradingWithATimetable
 {
     private static readonly CancellationToken none = CancellationToken.None;

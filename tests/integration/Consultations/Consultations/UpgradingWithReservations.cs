@@ -7,7 +7,7 @@ using NetworkBackend.Tests.Selections;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>The list of submitted responses in 0.8.0 did not store who had a reservation.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class UpgradingWithReservations
 {
     [Theory, OnDatabases]

@@ -6,12 +6,12 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>A joint response waits for each centre that has not signed it as it is, on both databases.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class WaitingForASignature
 {
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_signature_task_ends_with_the_signature_and_returns_when_the_text_changes(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);

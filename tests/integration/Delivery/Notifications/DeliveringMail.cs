@@ -14,7 +14,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Notifications;
 
 /// <summary>People sign up, and the mail server refuses some of them.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class DeliveringMail
 {
     private const string Eva = "eva@gmial.example";
@@ -25,7 +25,7 @@ public class DeliveringMail
     private readonly RecordingPost _mailRecorder = new();
     private readonly SetClock _clock = new(Noon.AddSeconds(30));
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_refused_email_blocks_no_other_email_and_is_given_up_after_five_days(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);
@@ -68,7 +68,7 @@ public class DeliveringMail
         Assert.Equal((tries, 1), (TriesFor(Eva), TriesFor(Ola)));
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task each_participant_gets_one_email_after_a_mail_outage_and_a_restart(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);
@@ -124,7 +124,7 @@ public class DeliveringMail
         );
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task failures_for_three_recipients_are_reported_as_mail_trouble_and_retried(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);
@@ -147,7 +147,7 @@ public class DeliveringMail
         Assert.Null(await silo.Grains.Mailer.GetServerTrouble(none));
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task refused_mail_stays_a_trouble_after_a_restart_until_a_message_is_accepted(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);
@@ -179,7 +179,7 @@ public class DeliveringMail
         Assert.Null(await restarted.Grains.Mailer.GetServerTrouble(none));
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_start_retries_refused_mail_without_using_up_its_attempts(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);
@@ -211,7 +211,7 @@ public class DeliveringMail
         Assert.Null(await repaired.Grains.Mailer.GetServerTrouble(none));
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_delayed_email_is_sent_once_with_only_the_latest_state(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);
@@ -256,7 +256,7 @@ public class DeliveringMail
         Assert.Empty(await silo.Grains.NotificationSettings.ListUndeliveredMail([ola], none));
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task an_undelivered_cancellation_is_a_task_to_call_until_the_email_is_sent(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);
@@ -292,7 +292,7 @@ public class DeliveringMail
         Assert.DoesNotContain(tasks, it => it.Type == "activity.unheard");
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_seat_offer_outlasts_a_mail_outage_and_the_organiser_is_asked_to_call(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);
@@ -315,7 +315,7 @@ public class DeliveringMail
         Assert.False(await IsOfferedAfter(silo, TimeSpan.FromDays(2)));
     }
 
-    [Theory, Trait("Size", "long")]
+    [Theory]
     [InlineData(true, (48 * 60) - 2), InlineData(true, 20)]
     [InlineData(false, 6), InlineData(false, 47 * 60)]
     public async Task the_time_to_answer_a_seat_offer_begins_when_the_delayed_email_is_sent(
@@ -336,7 +336,7 @@ public class DeliveringMail
         Assert.False(await IsOfferedAfter(silo, TimeSpan.FromHours(1)));
     }
 
-    [Fact, Trait("Size", "long")]
+    [Fact]
     public async Task a_seat_offer_emailed_on_the_last_day_states_the_start_as_its_deadline()
     {
         await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite, Noon);

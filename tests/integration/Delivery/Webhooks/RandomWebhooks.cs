@@ -13,13 +13,13 @@ namespace NetworkBackend.Tests.Webhooks;
 /// starts. However that goes: each change is told to each, the first time in the order of its thing, and each time as
 /// the same message.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class RandomWebhooks
 {
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly Caller system = Caller.System;
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task webhooks_get_every_change_in_order_per_resource_despite_random_failures_and_restarts(
         DatabaseKind kind
     )

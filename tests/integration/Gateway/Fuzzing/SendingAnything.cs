@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Gateway.Fuzzing;
 /// fields, methods, codings and frames. Whatever comes, the answer comes soon, is a problem when it says no, is no
 /// failure, and tells nothing of what is behind it; and others are answered meanwhile.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class SendingAnything
 {
     private const int Senders = 8;

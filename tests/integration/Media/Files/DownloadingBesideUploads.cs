@@ -7,7 +7,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Files;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class DownloadingBesideUploads
 {
     private static readonly CancellationToken none = CancellationToken.None;

@@ -13,14 +13,14 @@ namespace NetworkBackend.Tests.Files;
 /// <summary>
 /// Files are where the rest of an installation is: in its backups, its migration and its erasures, on either database.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class KeepingFiles
 {
     private const string TextToErase = "Forglemmegei";
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly UpdateId update = new("upd-oooooooooooo");
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_file_survives_backup_and_restore_and_an_erased_version_leaves_no_trace(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);

@@ -8,7 +8,7 @@ using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Pictures;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class MigratingPlainPictures
 {
     private static readonly PictureId picture = new("pic-plain");

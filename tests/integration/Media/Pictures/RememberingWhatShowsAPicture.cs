@@ -7,13 +7,13 @@ using static NetworkBackend.Tests.Activities.Example;
 namespace NetworkBackend.Tests.Pictures;
 
 /// <summary>Two items show the same picture, on either database.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class RememberingWhatShowsAPicture
 {
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly PictureId picture = new("pic-aaaaaaaaaaaa");
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_pictures_audience_follows_the_items_using_it_and_survives_a_rebuild(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);
@@ -57,7 +57,7 @@ public class RememberingWhatShowsAPicture
         Assert.Equal("picture.removed", await LastChange(silo)); // those who saw it may have a copy
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_described_picture_that_is_erased_with_its_update_is_removed_in_the_change_log(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Pictures;
 [Trait("Size", "rest")]
 public class ShowingAGallery(RunningGateway gateway)
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public Task a_gallery_appears_in_every_output_and_a_deleted_picture_loses_all_its_captions(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async host =>
         {

@@ -9,7 +9,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Tests.Sources;
 
 /// <summary>A rebuild repeats a mistake in the mapping from events to rows, so the pages are read as well.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class ReadingAfterRandomImports
 {
     /// <summary>Leaves the rows as release 0.9.0 did: a revision that changed only the URL has none.</summary>

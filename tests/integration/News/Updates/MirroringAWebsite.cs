@@ -143,7 +143,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     }
 
     /// <summary>These reach all of the SQL.</summary>
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public Task mirroring_region_renaming_and_key_rotation_work_on_each_database(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async own =>
         {

@@ -7,7 +7,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Centres;
 
 /// <summary>Of consultations and activities in one sequence, through the whole silo, on both databases.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class ReadingNotices
 {
     private static readonly CancellationToken none = CancellationToken.None;

@@ -8,7 +8,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Centres;
 
 /// <summary>The upgrade leaves the same message in the outbox as a crash just after closing down.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class UpgradingWithAClosedCentre
 {
     private const string Migration = "silo/Storage/Scripts/0551-closed-organisers.sql";

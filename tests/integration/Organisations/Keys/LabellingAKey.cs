@@ -8,7 +8,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Keys;
 
 /// <summary>People name people in labels, whatever the documentation says.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class LabellingAKey
 {
     private static readonly CancellationToken none = CancellationToken.None;

@@ -5,7 +5,7 @@ using SetClock = NetworkBackend.Tests.Silo.SetClock;
 namespace NetworkBackend.Tests.OpeningHours;
 
 /// <summary>The top of centres' pages on Tuesday 3 November 2026. Their hours are 9 to 15.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class AnsweringTheFirstQuestions
 {
     private const string Street = "Storgata 1, 2317 Hamar";

@@ -109,7 +109,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
     }
 
     /// <summary>Earlier releases did not store the organisation with the identity, but the event log has it.</summary>
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_migration_binds_identities_of_earlier_releases_to_their_organisation(DatabaseKind kind)
     {
         await using var fresh = await Databases.CreateEmpty(kind);

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Audit;
 /// Places in a verification are no secret, so anybody can make one: it must lead nowhere else than the stream that was
 /// asked for.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class VerifyingAnotherPlace
 {
     [Fact]

@@ -6,7 +6,7 @@ using Npgsql;
 
 namespace NetworkBackend.Tests.Caching;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class SearchingSlowly
 {
     private const int Connections = 4;

@@ -23,7 +23,7 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
             "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2000000) SELECT COUNT(*) FROM n",
     };
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_follower_misses_no_change_while_many_processes_write(DatabaseKind kind)
     {
         var seed = Environment.TickCount & 0xffff;

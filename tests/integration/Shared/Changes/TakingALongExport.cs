@@ -7,14 +7,14 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Changes;
 
 /// <summary>However much there is, no more of it is in memory than one part, and each thing is in one.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class TakingALongExport
 {
     private const int AtOnce = 100_000;
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly int many = Trials.Size(5_500, 100_000, 1_000_000);
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_large_export_is_complete_and_comes_in_parts_of_bounded_size(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);

@@ -78,7 +78,7 @@ public class ErasingEveryMarker
         );
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task erased_texts_leave_no_marker_in_the_database_even_after_a_restore(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);
@@ -120,7 +120,7 @@ public class ErasingEveryMarker
         }
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task the_search_finds_every_marker_and_following_its_hits_erases_it(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);

@@ -15,7 +15,7 @@ public class FindingInADatabase
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task search_results_and_their_order_match_an_in_memory_model(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
@@ -57,7 +57,7 @@ public class FindingInADatabase
     /// <summary>
     /// Two in the same millisecond, and as many as one likes, whose numbers would be the same by chance.
     /// </summary>
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_search_document_with_a_colliding_number_gets_the_next_free_number(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
@@ -96,7 +96,7 @@ public class FindingInADatabase
         );
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_time_range_limits_results_to_documents_dated_within_the_range(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);
@@ -136,7 +136,7 @@ public class FindingInADatabase
     }
 
     /// <summary>PostgreSQL's index has the first 256 places of a word, and none after the 16,383rd word.</summary>
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_phrase_near_the_end_of_a_long_text_is_found(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);

@@ -9,12 +9,12 @@ namespace NetworkBackend.Tests.Search;
 /// <summary>
 /// A database whose texts a program took apart that knew words otherwise (see <c>SearchTerms</c>).
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class TakingTextsApartAnew
 {
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task outdated_search_terms_are_rebuilt_once_at_the_next_start(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);
@@ -38,7 +38,7 @@ public class TakingTextsApartAnew
         }
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_stored_summary_without_its_struck_out_words_is_corrected_at_the_next_start(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);

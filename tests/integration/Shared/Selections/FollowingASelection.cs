@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Selections;
 [Trait("Size", "rest")]
 public sealed class FollowingASelection(RunningGateway shared)
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public Task webhooks_and_websub_subscribers_are_notified_of_changes_in_their_selection(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, shared, gateway =>
             Task.WhenAll(

@@ -13,7 +13,7 @@ using NetworkBackend.Web.Selections;
 namespace NetworkBackend.Tests.Selections;
 
 /// <summary>Every format has the items that a plain filter finds, for random content and random selections.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed partial class SelectingInEveryFormat
 {
     private static readonly DateOnly firstDay = new(2027, 2, 1);
@@ -25,7 +25,7 @@ public sealed partial class SelectingInEveryFormat
     private Client _partner = null!;
     private RandomContent _content = null!;
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task every_format_returns_the_same_public_items_in_the_same_order(DatabaseKind kind)
     {
         await using var database = await Databases.CreateWithSchema(kind);

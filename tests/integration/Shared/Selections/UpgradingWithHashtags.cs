@@ -8,7 +8,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Tests.Selections;
 
 /// <summary>Release 0.8.0 stored labels with their leading <c>#</c>, which no selection asks for now.</summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public sealed class UpgradingWithHashtags
 {
     [Theory, OnDatabases]

@@ -17,7 +17,7 @@ public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    [NodeFact, Trait("Size", "long")]
+    [NodeFact, Trait("Size", "packages")]
     public async Task the_guides_twenty_line_integration_runs_in_typescript_and_csharp()
     {
         var setup = Blocks("## An integration in twenty lines", port: 0)[0]

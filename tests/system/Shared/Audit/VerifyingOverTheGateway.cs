@@ -6,6 +6,7 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Audit;
 
+[Trait("Size", "long")]
 public class VerifyingOverTheGateway
 {
     private const string Keep =

@@ -6,6 +6,7 @@ using NetworkBackend.Formats.DocumentWriters;
 namespace NetworkBackend.Tests.Exports;
 
 /// <summary>A document as LibreOffice shows it, which knows nothing of how it was made.</summary>
+[Trait("Size", "long")]
 public class OpeningInAnotherProgram
 {
     [LibreOfficeFact]

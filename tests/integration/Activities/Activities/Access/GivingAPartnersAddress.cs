@@ -35,7 +35,7 @@ public class GivingAPartnersAddress(RunningGateway gateway)
         Assert.True(await ShowsNote(gateway, await gateway.WaitForMailedLink(home)));
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     [Trait("Size", "rest")]
     public Task after_the_upgrade_only_an_own_link_that_a_partner_got_hides_the_details(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async host =>

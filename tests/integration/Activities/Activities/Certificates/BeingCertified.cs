@@ -6,12 +6,12 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Activities.Certificates;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class BeingCertified
 {
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task only_the_attendee_and_organisers_get_a_certificate_until_the_retention_period_ends(
         DatabaseKind kind
     )
@@ -69,7 +69,7 @@ public class BeingCertified
         Assert.Equal("registration.not_found", await Code(activity, Person(1), hers));
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task a_certificate_needs_the_minimum_attendance_and_states_the_days_attended(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);
@@ -112,7 +112,7 @@ public class BeingCertified
         );
     }
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task erasing_the_person_makes_the_certificate_unavailable(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);

@@ -15,7 +15,7 @@ namespace NetworkBackend.Tests.Activities.Year;
 /// After each random step, the agenda, the calendar, the announcement, the list, and each participant's page and e-mail
 /// or task say what is true. So do a subscriber's calendars, and the pages that invite people to a group.
 /// </summary>
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class TellingTheTruthForAYear
 {
     [Theory, OnDatabases]

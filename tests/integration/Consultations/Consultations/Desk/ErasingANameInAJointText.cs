@@ -27,7 +27,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
 
     private string DeskPage => $"/desk/{_leadId}/svar/{_id}";
 
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public Task after_erasing_every_hit_the_name_remains_only_in_the_description_in_the_event_log(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, _gateway, async gateway =>
         {

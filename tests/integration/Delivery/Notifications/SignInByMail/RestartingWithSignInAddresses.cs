@@ -6,7 +6,7 @@ using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Notifications.SignInByMail;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class RestartingWithSignInAddresses
 {
     [Theory, OnDatabases]

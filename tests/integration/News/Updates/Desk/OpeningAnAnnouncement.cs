@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Updates.Desk;
 [Trait("Size", "rest")]
 public class OpeningAnAnnouncement(RunningGateway gateway)
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public Task an_announcement_can_be_erased_at_the_desk_without_cancelling_the_activity(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async host =>
         {

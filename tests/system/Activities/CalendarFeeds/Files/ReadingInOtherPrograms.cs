@@ -11,6 +11,7 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Tests.CalendarFeeds.Files;
 
 /// <summary>A calendar file as other programs read it.</summary>
+[Trait("Size", "long")]
 public class ReadingInOtherPrograms
 {
     [OtherReadersFact]
