@@ -176,7 +176,8 @@ public sealed class MakingARelease
             (await Run("git", "rev-parse", "HEAD"))[2..]
         );
         await File.WriteAllTextAsync(Path.Combine(_folder, "docs/releases.md"), "## 1.2.0\n\n- Courses.\n");
-        await Run("git", "commit", "-q", "-am", "Replace the news");
+        await Run("git", "add", ".");
+        await Run("git", "commit", "-q", "-m", "Replace the news");
         await RecordPassedTests();
 
         await Run("bash", "deploy/release.sh", "1.3.0");
