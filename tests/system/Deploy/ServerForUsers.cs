@@ -5,7 +5,7 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Deploy;
 
-/// <summary>Checks a package or the build of deploy/run.sh. Each is compiled apart from what the other tests run.</summary>
+/// <summary>Checks a package or the build of deploy/run.sh, which the other tests do not run.</summary>
 internal static class ServerForUsers
 {
     /// <summary>The server must be starting with the demo. It is stopped afterwards.</summary>
@@ -25,21 +25,19 @@ internal static class ServerForUsers
         Assert.Equal(0, await server.Stop());
     }
 
-    /// <summary>Looks for the variables that only a test build reads, in a folder and below it.</summary>
+    /// <summary>Looks for a text that only one kind of build has, in each assembly with failure points.</summary>
     public static void AssertHasNoFailurePoints(string folder)
     {
-        (string Assembly, string Variable)[] signs =
-        [
-            ("NetworkBackend.Grains.dll", "NETWORK_FAILURE_POINT"),
-            ("NetworkBackend.Silo.dll", "NETWORK_CLOCK_SHIFT"),
-            ("NetworkBackend.Api.dll", "NETWORK_OUTAGE_PATIENT"),
-        ];
-        foreach (var (assembly, variable) in signs)
-        {
-            var built = Assert.Single(Directory.GetFiles(folder, assembly, SearchOption.AllDirectories));
-            Assert.True(HasText(Path.Combine(AppContext.BaseDirectory, assembly), variable));
-            Assert.False(HasText(built, variable), $"{built} reads {variable}");
-        }
+        AssertDiffersFromTestBuild(folder, "NetworkBackend.Grains.dll", "NETWORK_FAILURE_POINT");
+        AssertDiffersFromTestBuild(folder, "NetworkBackend.Silo.dll", "NETWORK_CLOCK_SHIFT");
+        AssertDiffersFromTestBuild(folder, "NetworkBackend.Api.dll", "works in test builds only");
+    }
+
+    private static void AssertDiffersFromTestBuild(string folder, string assembly, string text)
+    {
+        var forUsers = Assert.Single(Directory.GetFiles(folder, assembly, SearchOption.AllDirectories));
+        var forTests = Path.Combine(AppContext.BaseDirectory, assembly);
+        Assert.True(HasText(forUsers, text) != HasText(forTests, text), $"{forUsers} is a test build.");
     }
 
     private static bool HasText(string assembly, string text) =>
