@@ -20,7 +20,7 @@ bash deploy/test.sh [--rest | --long | --soak | --packages] [--resume | --only N
   --rest      the linter, the format, the type checks and the other short tests. bash .ci/run runs both
   --long      what those leave out: slower scenarios, faults, clusters, every release's data, random tests with new
               seeds, the other database, three other days, and the audit of dependencies
-  --soak      the same with about six times as many repetitions
+  --soak      the same with about six times as many repetitions, and the slower scenarios on the other days too
   --packages  the packages, Debian, proxies, WebKit and the benchmarks
   --resume    goes on after an interruption. After a failure or a change, all parts run
   --only      builds what has changed, without the linter, and runs one class, method or folder of tests, with its
@@ -138,10 +138,12 @@ run_on_postgres() {
 
 # Runs the dated areas' tests that read the clock, at their usual size, beginning at an instant: run_on PART INSTANT
 run_on() {
-  local area areas
+  local area areas filter
   areas=$(for area in "${dated_areas[@]}"; do filter_for "$area"; done | paste -sd '|')
+  filter="($areas)&VariesBy=date"
+  [ "$size" = soak ] || filter+="&$short"
   NETWORK_TEST_DAY=$2 NETWORK_TEST_LONG='' NETWORK_TEST_SOAK='' \
-    start_tests "$1 (NETWORK_TEST_DAY=$2)" integration "($areas)&VariesBy=date" "$many_threads"
+    start_tests "$1 (NETWORK_TEST_DAY=$2)" integration "$filter" "$many_threads"
   finish_tests
 }
 
