@@ -1,4 +1,5 @@
 using System.Globalization;
+using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pages;
 using NetworkBackend.Updates;
@@ -23,7 +24,7 @@ internal sealed class PageImporter(
     /// <summary>The number of pages that an earlier import had brought.</summary>
     public int AlreadyImportedCount { get; private set; }
 
-    /// <summary>Returns where the content of a page is now; null if it could not be taken.</summary>
+    /// <summary>Returns where the content of a page is now; null if it could not be taken, or is erased.</summary>
     public async Task<string?> ImportAndReturnPath(ImportedText text, CancellationToken cancellation)
     {
         if (text.CleanedText.MarkdownWithAltTexts(text.Title) is not { Length: > 0 } body)
@@ -45,8 +46,18 @@ internal sealed class PageImporter(
         }
 
         AlreadyImportedCount++;
-        await UpdateFromWordPress(id, text, texts, cancellation);
-        return id.Path;
+        if ((await grains.Page(id).GetIncludingHidden(Caller.System, cancellation)).Value is not { } page)
+        {
+            await redirects.RedirectItem(text.Item, id.Path, isLinkErased: true, cancellation);
+            return null;
+        }
+
+        if (!page.IsHidden)
+        {
+            await UpdateFromWordPress(page, text, texts, cancellation);
+        }
+
+        return page.Slug.Path;
     }
 
     /// <summary>
@@ -77,42 +88,29 @@ internal sealed class PageImporter(
 
     /// <summary>Returns where an earlier import published a page; null if it is not there.</summary>
     public async Task<string?> FindPublishedPath(WordPressItem page, CancellationToken cancellation) =>
-        await FindImportedId(page, cancellation) is { } id && (await grains.Page(id).Get(cancellation)).Succeeded
-            ? id.Path
+        await FindImportedId(page, cancellation) is { } id
+            ? (await grains.Page(id).Get(cancellation)).Value?.Slug.Path
             : null;
 
     private async Task<string?> Add(ImportedText text, ImmutableArray<UpdateText> texts, CancellationToken cancellation)
     {
+        var path = site.PathToDerivePageIdFrom(text.Item);
+        var slugs = PageSlugs.CandidatesBestFirst(text.Item, path, site.OwningCentre, site.UniqueHashOf(text.Item));
+        var command = site.CommandFor("page", text.Item) with { Expected = 0 };
         Refusal? refusal = null;
-        foreach (
-            var id in PageIds.CandidateIdsBestFirst(
-                text.Item,
-                site.PathToDerivePageIdFrom(text.Item),
-                site.OwningCentre,
-                site.UniqueHashOf(text.Item)
-            )
-        )
+        foreach (var slug in slugs)
         {
-            if ((await grains.Page(id).Get(cancellation)).Succeeded)
+            var page = grains.Page(await grains.PageQueries.GetId(slug, cancellation));
+            if ((await page.Get(cancellation)).Succeeded)
             {
                 continue;
             }
 
-            var outcome = await grains
-                .Page(id)
-                .Import(
-                    site.CommandFor("page", text.Item) with
-                    {
-                        Expected = 0,
-                    },
-                    site.OwningCentre,
-                    texts,
-                    cancellation
-                );
+            var outcome = await page.Import(command, site.OwningCentre, new(texts, Slug: slug), cancellation);
             if (outcome.Succeeded)
             {
                 AddedCount++;
-                return id.Path;
+                return slug.Path;
             }
 
             refusal = outcome.Refusal;
@@ -142,21 +140,16 @@ internal sealed class PageImporter(
     }
 
     /// <summary>
-    /// Brings along what was changed in WordPress, and names the centre, which release 0.3.0 did not know. A page that
-    /// was deleted or hidden here stays so.
+    /// Brings along what was changed in WordPress, and names the centre, which release 0.3.0 did not know.
     /// </summary>
     private async Task UpdateFromWordPress(
-        PageId id,
+        PageView page,
         ImportedText text,
         ImmutableArray<UpdateText> texts,
         CancellationToken cancellation
     )
     {
-        if ((await grains.Page(id).Get(cancellation)).Value is not { } page)
-        {
-            return;
-        }
-
+        var id = page.Id;
         var isOurs = await history.IsUnchangedSinceImport("page", id.Value, cancellation);
         if (PageId.Fixed.Contains(id))
         {
@@ -182,7 +175,7 @@ internal sealed class PageImporter(
                 Expected = page.Version,
             };
             skipped.SucceededOrRecordRefusal(
-                await grains.Page(id).Import(command, page.Centre ?? site.OwningCentre, wantedTexts, cancellation),
+                await grains.Page(id).Import(command, page.Centre ?? site.OwningCentre, new(wantedTexts), cancellation),
                 text
             );
         }

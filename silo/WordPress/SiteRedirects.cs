@@ -146,9 +146,9 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
                     (await grains.Update(update).Get(Caller.Public, cancellation)).Value
                         is { Content.Texts.IsEmpty: false }
                 ),
-                ["", "sider", var id] when PageId.TryFrom(id, out var page) => (
+                ["", "sider", var name] when PageId.TryFrom(name, out var slug) => (
                     "page",
-                    (await grains.Page(page).Get(cancellation)).Value is { Texts.IsEmpty: false }
+                    await IsPagePublic(slug, cancellation)
                 ),
                 _ => ("", false),
             };
@@ -162,6 +162,12 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
                 );
             }
         }
+    }
+
+    private async Task<bool> IsPagePublic(PageId slug, CancellationToken cancellation)
+    {
+        var id = await grains.PageQueries.GetId(slug, cancellation);
+        return (await grains.Page(id).Get(cancellation)).Value is { Texts.IsEmpty: false };
     }
 
     private IEnumerable<(string, string, string)> RedirectsTo(string? there, IEnumerable<string> addresses) =>

@@ -40,44 +40,62 @@ internal sealed class PageEndpoints : IEndpoints
         PageId id,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Page(id).Get(cancellation)).ToResult(PageResponse.From);
+    )
+    {
+        var page = grains.Page(await grains.PageQueries.GetId(id, cancellation));
+        return (await page.Get(cancellation)).ToResult(PageResponse.From);
+    }
 
-    private static Task<ApiResult<PageResponse>> Put(
+    private static async Task<ApiResult<PageResponse>> Put(
         PageId id,
         Write<PageRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        write.CreateOrReplace(
-            $"/v1/pages/{id}",
-            () => grains.Page(id).Get(cancellation),
-            () => grains.Page(id).Revise(write.Command, write.Body.ToChangeErasingEarlierVersions(), cancellation),
+    )
+    {
+        var storedId = await grains.PageQueries.GetId(id, cancellation);
+        var page = grains.Page(storedId);
+        var change = write.Body.ToChangeErasingEarlierVersions() with { Slug = id };
+
+        // A response that is sent back has the page's id, also where the URL has its slug.
+        var idInBody = write.Body.Id == storedId.Value ? storedId : id;
+        return await write.CreateOrReplace(
+            $"/v1/pages/{idInBody}",
+            () => page.Get(cancellation),
+            () => page.Revise(write.Command, change, cancellation),
             PageResponse.From
         );
+    }
 
     private static async Task<ApiResult<NoContent>> Delete(
         PageId id,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Page(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.Instance);
+    )
+    {
+        var page = grains.Page(await grains.PageQueries.GetId(id, cancellation));
+        return (await page.Remove(write.Command, cancellation)).ToResult(_ => NoContent.Instance);
+    }
 
-    private static Task<ApiResult<PageResponse>> Patch(
+    private static async Task<ApiResult<PageResponse>> Patch(
         PageId id,
         Write<PagePatch> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        MergePatches.ApplyAsPut(
+    )
+    {
+        var page = grains.Page(await grains.PageQueries.GetId(id, cancellation));
+        return await MergePatches.ApplyAsPut(
             write.Command,
-            () => grains.Page(id).Get(cancellation),
+            () => page.Get(cancellation),
             PageResponse.From,
             async (Command command, PageRequest current) =>
             {
-                var outcome = await grains
-                    .Page(id)
-                    .Revise(command, write.Body.ApplyTo(current).ToChangeErasingEarlierVersions(), cancellation);
+                var change = write.Body.ApplyTo(current).ToChangeErasingEarlierVersions();
+                var outcome = await page.Revise(command, change, cancellation);
                 return outcome.ToResult(PageResponse.From);
             }
         );
+    }
 }

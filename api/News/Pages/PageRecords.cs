@@ -13,7 +13,7 @@ namespace NetworkBackend.Api.Pages;
 /// <summary>A page of the site, as its editors write it.</summary>
 internal sealed record PageRequest : IBodyWithId
 {
-    /// <summary>Optional. If present, it must be the id in the URL.</summary>
+    /// <summary>Optional. If present, it must be the page's id, or the slug in the URL.</summary>
     [StringLength(64)]
     public string? Id { get; init; }
 
@@ -41,8 +41,11 @@ internal sealed record PageRequest : IBodyWithId
 }
 
 /// <summary>A page of the site.</summary>
-/// <param name="Id">The id. <c>om</c>, <c>kontakt</c>, <c>personvern</c> and <c>tilgjengelighet</c> are at the site's
-/// root, other pages at <c>/sider/{id}</c>.</param>
+/// <param name="Id">The id, by which the change log, webhooks and the search name the page.</param>
+/// <param name="Slug">
+/// The last part of its address. Built-in pages, such as <c>om</c> and <c>kontakt</c>, are at the site's root, and
+/// other pages at <c>/sider/{slug}</c>.
+/// </param>
 /// <param name="Texts">The texts, one for each language.</param>
 /// <param name="Changed">The time of the last change.</param>
 /// <param name="Centre">
@@ -51,6 +54,7 @@ internal sealed record PageRequest : IBodyWithId
 /// <param name="Files">The ids of its files. <c>GET /v1/files/{id}</c> has the name, size and URL of each.</param>
 internal sealed record PageResponse(
     PageId Id,
+    PageId Slug,
     ImmutableArray<TextRecord> Texts,
     DateTimeOffset Changed,
     OrganisationId? Centre,
@@ -63,6 +67,7 @@ internal sealed record PageResponse(
     public static PageResponse From(PageView view) =>
         new(
             view.Id,
+            view.Slug,
             [
                 .. view.Texts.Select(text => new TextRecord
                 {

@@ -1,4 +1,3 @@
-using NetworkBackend.Updates;
 using NetworkBackend.Versions;
 
 namespace NetworkBackend.Pages;
@@ -28,7 +27,7 @@ public interface IPageGrain : IGrainWithStringKey
     Task<Outcome<PageView>> Import(
         Command command,
         OrganisationId? centre,
-        ImmutableArray<UpdateText> texts,
+        PageChange change,
         CancellationToken cancellation
     );
 

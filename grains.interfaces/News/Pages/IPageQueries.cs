@@ -4,6 +4,12 @@ namespace NetworkBackend.Pages;
 [Alias("page-queries"), GrainKey('q', "pages")]
 public interface IPageQueries : IGrainWithStringKey
 {
+    /// <summary>
+    /// Returns the id of the page that has this slug or id, or that would be created with it. It never changes.
+    /// </summary>
+    [Alias("id")]
+    Task<PageId> GetId(PageId slug, CancellationToken cancellation);
+
     /// <summary>Returns public pages by id, after a cursor.</summary>
     [Alias("list")]
     Task<ImmutableArray<PageView>> List(string? after, int limit, CancellationToken cancellation);

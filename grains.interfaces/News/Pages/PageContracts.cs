@@ -6,7 +6,7 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Pages;
 
-/// <summary>The id of a static page, e.g. <c>kontakt</c>.</summary>
+/// <summary>The id of a static page, or its slug: the last part of its address, e.g. <c>kontakt</c>.</summary>
 [GenerateSerializer, Immutable, Alias("page-id"), SlugFormat("om")]
 public readonly partial record struct PageId(string Value)
 {
@@ -14,11 +14,11 @@ public readonly partial record struct PageId(string Value)
     public static ImmutableArray<PageId> Fixed { get; } =
     [new("om"), new("kontakt"), new("personvern"), new("tilgjengelighet"), new("lettlest"), new("davvisamegiella")];
 
-    /// <summary>The page's path on the site.</summary>
+    /// <summary>The page's path on the site. That of an id leads to that of the slug.</summary>
     public string Path => Fixed.Contains(this) ? $"/{Value}" : $"/sider/{Value}";
 
     /// <summary>
-    /// How the ids of a centre's pages begin. A very long id is cut, to leave room for the page's name.
+    /// How the id of a page that a centre creates begins. A very long id is cut, to leave room for the rest.
     /// </summary>
     public static string PrefixOf(OrganisationId centre)
     {
@@ -29,7 +29,8 @@ public readonly partial record struct PageId(string Value)
 }
 
 /// <summary>A static page of the site: about, contact, privacy, accessibility or a custom one.</summary>
-/// <param name="Id">Its id, which is also its path on the site.</param>
+/// <param name="Id">Its id, which stays in logs after the page is erased.</param>
+/// <param name="Slug">The last part of its address. Some pages have their id there.</param>
 /// <param name="Version">Increases with every change.</param>
 /// <param name="Texts">Its text in each language.</param>
 /// <param name="Changed">When it was last edited.</param>
@@ -37,6 +38,7 @@ public readonly partial record struct PageId(string Value)
 [GenerateSerializer, Immutable, Alias("page-view")]
 public sealed partial record PageView(
     PageId Id,
+    PageId Slug,
     long Version,
     ImmutableArray<UpdateText> Texts,
     DateTimeOffset Changed,
@@ -64,11 +66,15 @@ public sealed partial record PageView(
 /// True to erase all earlier texts and files, because they may contain personal data. Otherwise the page's editors can
 /// read the texts, and take them back.
 /// </param>
+/// <param name="Slug">
+/// What <see cref="IPageQueries.GetId"/> was given to find the page. A new page gets it as its address.
+/// </param>
 [GenerateSerializer, Immutable, Alias("page-change")]
 public sealed partial record PageChange(
     ImmutableArray<UpdateText> Texts,
     ImmutableArray<FileId>? Files = null,
-    bool ErasesEarlier = false
+    bool ErasesEarlier = false,
+    PageId? Slug = null
 );
 
 /// <summary>A page that does not exist yet.</summary>
@@ -80,4 +86,4 @@ public sealed partial record NewPage(OrganisationId? Centre, PageChange Content)
 /// <summary>A static page in a list.</summary>
 /// <param name="Texts">Title and summary in each language.</param>
 [GenerateSerializer, Immutable, Alias("page-summary")]
-public sealed partial record PageSummary(PageId Id, ImmutableArray<EntryText> Texts);
+public sealed partial record PageSummary(PageId Id, PageId Slug, ImmutableArray<EntryText> Texts);

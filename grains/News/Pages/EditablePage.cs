@@ -41,7 +41,8 @@ internal sealed record EditablePage
     {
         ImmutableArray<FileId>? replacementFiles =
             change.Files is { } files && !files.SequenceEqual(Files) ? [.. files.Distinct()] : null;
-        return new(change.Texts, change.Texts.ToTextHashes(), newOwnerCentre, replacementFiles, change.ErasesEarlier);
+        var hashes = change.Texts.ToTextHashes();
+        return new(change.Texts, hashes, newOwnerCentre, replacementFiles, change.ErasesEarlier, change.Slug);
     }
 
     /// <summary>Creates the page, and never replaces one.</summary>
@@ -57,13 +58,13 @@ internal sealed record EditablePage
             return PageRefusals.NotAnEditor;
         }
 
-        return Exists || PageId.Fixed.Contains(id) ? PageRefusals.IdTaken : SetContent(context, requested, now);
+        return Exists || PageId.Fixed.Contains(id) ? PageRefusals.IdTaken : SetContent(context, id, requested, now);
     }
 
     /// <summary>Creates the page, or replaces its content. An editor thereby publishes a hidden page again.</summary>
     public Decision<PageEvent> Write(PageContext context, PageId id, RequestedPageContent requested, DateTimeOffset now)
     {
-        var decision = CheckEditor(context) ?? SetContent(context, requested, now);
+        var decision = CheckEditor(context) ?? SetContent(context, id, requested, now);
         if (IsHidden && context.By != Caller.System)
         {
             decision = decision.Then(_ => new PageShown());
@@ -85,7 +86,10 @@ internal sealed record EditablePage
     }
 
     public Decision<PageEvent> Remove(PageContext context, PageId id) =>
-        CheckEditorOfExistingPage(context) ?? EraseOtherContent(new PageRemoved(), id, keptTexts: [], keptFiles: []);
+        CheckEditorOfExistingPage(context) ?? EraseOtherContent(RemoveWithSlug(id), id, keptTexts: [], keptFiles: []);
+
+    public static Decision<PageEvent> RemoveWithSlug(PageId id) =>
+        Decision.Of<PageEvent>(new PageRemoved()).Writing(PageSlugRows.EraseStatements(id));
 
     /// <summary>Why the caller cannot hide or remove the page, or read its earlier versions; null if they can.</summary>
     public Refusal? CheckEditorOfExistingPage(PageContext context) =>
@@ -107,7 +111,12 @@ internal sealed record EditablePage
             _ => this,
         };
 
-    private Decision<PageEvent> SetContent(PageContext context, RequestedPageContent requested, DateTimeOffset now)
+    private Decision<PageEvent> SetContent(
+        PageContext context,
+        PageId id,
+        RequestedPageContent requested,
+        DateTimeOffset now
+    )
     {
         var refusal = CheckLanguages(requested.Texts) ?? CheckFiles(context) ?? CheckLengths(requested.Texts, context);
         if (refusal is not null)
@@ -124,7 +133,7 @@ internal sealed record EditablePage
 
         PageWritten written = new(requested.Hashes, now, requested.NewOwnerCentre, files.IsEmpty ? null : files);
         var texts = requested.Texts.Select(it => StoredTextFactory.ToSearchable(it.Title, it.Body));
-        return Decision.Of<PageEvent>(written).Storing(texts);
+        return Decision.Of<PageEvent>(written).Storing(texts).Writing(PageSlugRows.SaveStatements(id, requested.Slug));
     }
 
     private static Decision<PageEvent> EraseOtherContent(

@@ -31,10 +31,12 @@ internal sealed record PageContext(Caller By, bool MayEditAllPages)
 /// <param name="NewOwnerCentre">The centre that the page belongs to from now on; null to change nothing.</param>
 /// <param name="ReplacementFiles">Its files from now on; null to change nothing.</param>
 /// <param name="ErasesEarlier">True to erase all other texts of the page, and the files that only they had.</param>
+/// <param name="Slug">The address of a new page; null if that is its id.</param>
 internal sealed record RequestedPageContent(
     ImmutableArray<UpdateText> Texts,
     ImmutableArray<TextHash> Hashes,
     OrganisationId? NewOwnerCentre = null,
     ImmutableArray<FileId>? ReplacementFiles = null,
-    bool ErasesEarlier = false
+    bool ErasesEarlier = false,
+    PageId? Slug = null
 );

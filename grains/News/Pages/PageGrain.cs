@@ -1,6 +1,5 @@
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Texts;
-using NetworkBackend.Updates;
 using NetworkBackend.Versions;
 
 namespace NetworkBackend.Pages;
@@ -41,9 +40,9 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
     public Task<Outcome<PageView>> Import(
         Command command,
         OrganisationId? centre,
-        ImmutableArray<UpdateText> texts,
+        PageChange change,
         CancellationToken cancellation
-    ) => Write(command, new PageChange(texts), centre, cancellation);
+    ) => Write(command, change, centre, cancellation);
 
     public async Task<Outcome<ImmutableArray<TextVersion>>> ListVersions(
         Caller by,

@@ -5,7 +5,7 @@ using NetworkBackend.Versions;
 
 namespace NetworkBackend.Pages;
 
-/// <summary>Reads the texts and files of a page, of which its state has only hashes and ids.</summary>
+/// <summary>Reads the texts, files and slug of a page, of which its state has only hashes and ids.</summary>
 internal sealed class PageLookup(IEventStore store, IReadModel readModel) : ISingleton
 {
     /// <summary>The page with its stored texts.</summary>
@@ -29,7 +29,8 @@ internal sealed class PageLookup(IEventStore store, IReadModel readModel) : ISin
     )
     {
         var files = await FileTables.Find(readModel, page.State.Files, cancellation);
-        return new(id, page.Version, texts, page.State.Changed, page.State.Centre)
+        var slug = await PageSlugRows.Find(readModel, id, cancellation);
+        return new(id, slug, page.Version, texts, page.State.Changed, page.State.Centre)
         {
             Files = files,
             IsHidden = page.State.IsHidden,

@@ -17,7 +17,7 @@ internal sealed class PageRemovals : IRemovals<EditablePage, PageEvent>
     public Decision<PageEvent> DecideRepeatedRemoval(EditablePage state, Removal removal, RemovalContext context) =>
         removal.ActionCode switch
         {
-            Removed when state.Exists => new PageRemoved(),
+            Removed when state.Exists => EditablePage.RemoveWithSlug(new PageId(context.ResourceId)),
             Hidden when state.IsPublic => new PageHidden(),
             _ => Decision.AlreadySo,
         };

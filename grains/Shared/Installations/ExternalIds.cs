@@ -19,7 +19,7 @@ internal sealed class ExternalIds(IReadModel readModel) : Grain, IExternalIds
 {
     public async Task<string> GetDerivedId(
         string prefix,
-        OrganisationId owner,
+        OrganisationId? owner,
         string externalId,
         CancellationToken cancellation
     )

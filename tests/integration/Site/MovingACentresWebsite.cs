@@ -50,7 +50,8 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         var links = await Page($"/sentre/{centre}");
         Assert.Contains(address, links, StringComparison.Ordinal);
         Assert.Contains("Ring kurslederen.", links, StringComparison.Ordinal); // tells it from the other page with this title
-        Assert.Contains(address, await Page("/sok?q=kvedarøkt"), StringComparison.Ordinal);
+        var id = (await gateway.Public.Get($"/v1/pages/{centre}-kontakt")).Text("id");
+        Assert.Contains($"/sider/{id}", await Page("/sok?q=kvedarøkt"), StringComparison.Ordinal);
         await Waiting.Until(async () => (await Page("/sitemap-sider.xml")).Contains(address, StringComparison.Ordinal));
 
         var written = new { texts = ExampleItems.InBokmal("Kontakt", "Ny tekst.") };
@@ -197,8 +198,9 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     public async Task an_edited_page_that_turns_private_is_hidden_until_an_editor_publishes_it()
     {
         var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
-        var id = $"{centre}-verter";
+        var slug = $"{centre}-verter";
         await Import(Site("publish"), centre);
+        var id = await Grains.PageQueries.GetId(new(slug), default);
         using var editor = await Visitor.SignInAt(gateway, centre);
         await editor.Open($"/desk/{centre}/sider/{id}");
         await editor.Press("Publiser", ("tekst-side", "Vertene sitter i skogstjernestua."));
@@ -208,18 +210,18 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         await Import(Site("publish"), centre);
 
         Assert.Equal(0, report.WronglyPublicTextCount);
-        await gateway.Public.Get($"/sider/{id}").IsStatus(404);
-        await gateway.Public.Get($"/v1/pages/{id}").IsStatus(404);
+        await gateway.Public.Get($"/sider/{slug}").IsStatus(404);
+        await gateway.Public.Get($"/v1/pages/{slug}").IsStatus(404);
         Assert.Empty((await gateway.Public.Get("/v1/search?q=skogstjernestua")).Items);
-        Assert.DoesNotContain(id, await Page($"/sentre/{centre}"), StringComparison.Ordinal);
-        Assert.DoesNotContain(await Grains.PageQueries.List(after: centre, 100, default), it => it.Id.Value == id);
-        Assert.False((await Grains.Page(new(id)).GetIncludingHidden(Caller.Public, default)).Succeeded);
+        Assert.DoesNotContain(slug, await Page($"/sentre/{centre}"), StringComparison.Ordinal);
+        Assert.DoesNotContain(await Grains.PageQueries.List(after: null, 500, default), it => it.Id == id);
+        Assert.False((await Grains.Page(id).GetIncludingHidden(Caller.Public, default)).Succeeded);
 
         await editor.Open($"/desk/{centre}/sider");
         await editor.Follow("Husvertene");
         editor.Shows("Siden er skjult");
         await editor.Press("Publiser");
-        Assert.Contains("skogstjernestua", await Page($"/sider/{id}"), StringComparison.Ordinal);
+        Assert.Contains("skogstjernestua", await Page($"/sider/{slug}"), StringComparison.Ordinal);
 
         WordPressFile Site(string status)
         {

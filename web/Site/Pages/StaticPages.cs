@@ -73,7 +73,7 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
         SitemapEntry
             .ReadAll<PageView>(
                 (last, maxCount) => grains.PageQueries.List(last?.Id.Value, maxCount, cancellation),
-                it => IsOwnedByClosedCentre(at, it.Centre) ? null : new(it.Id.Path, it.Changed)
+                it => IsOwnedByClosedCentre(at, it.Centre) ? null : new(it.Slug.Path, it.Changed)
             )
             .Concat(PageId.Fixed.Select(it => new SitemapEntry(it.Path)).ToAsyncEnumerable())
             .DistinctBy(it => it.PagePath);
@@ -105,13 +105,19 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
 
     private async Task<Outcome<SitePage>> RenderStaticPage(
         SiteContext at,
-        PageId id,
+        PageId slug,
         string? language,
         CancellationToken cancellation
     )
     {
         var words = at.Words;
+        var id = await grains.PageQueries.GetId(slug, cancellation);
         var written = await grains.Page(id).Get(cancellation);
+        if (written.Value is { } found && found.Slug != slug)
+        {
+            return new SitePage(Content: null, at.Links.PathOf(found.Slug));
+        }
+
         var text = written.Value is { } page
             ? Languages.Choose(page.Texts, language ?? words.Language, it => it.Language)
             : null;

@@ -44,7 +44,7 @@ public class AttachingFilesToPages(RunningGateway gateway)
         await editor.Open($"/desk/{centre}{url}?versjon=1");
         Assert.Equal(200, editor.Status);
         Assert.Equal(
-            page,
+            (await gateway.Public.Get($"/v1/pages/{page}")).Text("id"),
             Assert.Single((await gateway.Public.Get("/v1/search?q=myrull")).Items).GetProperty("id").GetString()
         );
 

@@ -63,12 +63,15 @@ public class EditingTheSite(RunningGateway gateway)
     private async Task<string> Page(string address) =>
         Encoding.UTF8.GetString((await gateway.Public.Get(address, browser)).Body);
 
-    private async Task<IEnumerable<string>> Stored(string id) =>
-        await ((IReadModel)gateway.Services.GetService(typeof(IReadModel))!).Query(
+    private async Task<IEnumerable<string>> Stored(string slug)
+    {
+        var id = (await gateway.Public.Get($"/v1/pages/{slug}")).Text("id");
+        return await ((IReadModel)gateway.Services.GetService(typeof(IReadModel))!).Query(
             $"SELECT body FROM content WHERE stream = {$"page/g:{id}"}",
             row => row.Text("body"),
             CancellationToken.None
         );
+    }
 
     /// <summary>A change that is no update's may take a second to show.</summary>
     private async Task UntilItSays(string address, string text)

@@ -1,4 +1,5 @@
 using NetworkBackend.Pages;
+using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Pages;
@@ -8,27 +9,26 @@ public class KeepingACentresPages
     private static readonly OrganisationId sagatun = new("sagatun");
 
     [Theory, OnDatabases]
-    public async Task an_imported_page_is_found_by_centre_by_search_and_by_its_old_url(DatabaseKind kind)
+    public async Task an_imported_page_is_found_by_centre_by_search_and_by_its_old_url_until_erased(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
-        PageId page = new("sagatun-kontakt");
-        Command command = new(Caller.System, "bring", "");
-        await silo
-            .Grains.Page(page)
-            .Import(command, sagatun, [new("nb", "Kontakt", "Spør etter kvedarøkt laks.")], default)
-            .Succeeds();
+        PageId slug = new("sagatun-vikesland");
+        var page = await silo.Grains.PageQueries.GetId(slug, default);
+        PageChange content = new([new("nb", "Kontakt", "Spør etter kvedarøkt laks.")], Slug: slug);
+        await silo.Grains.Page(page).Import(new(Caller.System, "bring", ""), sagatun, content, default).Succeeds();
         await silo.Get<IEventStore>()
             .Write(
                 [
-                    LegacyUrlRedirects.SaveRedirectStatement("www.gammel.example", "/kontakt", page.Path),
+                    LegacyUrlRedirects.SaveRedirectStatement("www.gammel.example", "/kontakt", slug.Path),
                     LegacyUrlRedirects.SaveRedirectStatement("", "/feed", "/feeds/all.rss"),
                 ],
                 TestClock.Now,
                 default
             );
 
-        Assert.Equal(page, Assert.Single(await silo.Grains.PageQueries.ListByCentre(sagatun, 9, default)).Id);
+        Assert.Equal(slug, Assert.Single(await silo.Grains.PageQueries.ListByCentre(sagatun, 9, default)).Slug);
+        Assert.Equal(slug, Assert.Single(await silo.Grains.PageQueries.List(after: null, 9, default)).Slug);
         Assert.Empty(await silo.Grains.PageQueries.ListByCentre(null, 9, default));
         var things = await silo.Grains.SearchQueries.ListMatches(
             Caller.Public,
@@ -39,7 +39,7 @@ public class KeepingACentresPages
         );
         Assert.Equal(page.Value, Assert.Single(things).Id);
         Assert.Equal(
-            page.Path,
+            slug.Path,
             await silo.Grains.PageQueries.GetRedirectTarget("/Kontakt/", "gammel.example", isOnlyOfHost: true, default)
         );
         Assert.Null(
@@ -54,5 +54,8 @@ public class KeepingACentresPages
                 default
             )
         );
+
+        await silo.Grains.Page(page).Remove(new(Caller.System, "remove", ""), default).Succeeds();
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "vikesland"));
     }
 }

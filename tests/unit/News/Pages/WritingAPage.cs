@@ -102,6 +102,18 @@ public class WritingAPage
     }
 
     [Fact]
+    public void a_restore_erases_the_slug_of_a_removed_page_again()
+    {
+        var decision = new PageRemovals().DecideRepeatedRemoval(written, new("removed"), new("page/g:styret", now));
+
+        var erasure = Assert.Single(
+            decision.Statements,
+            it => it.Sql.StartsWith("DELETE FROM page_slug", StringComparison.Ordinal)
+        );
+        Assert.Equal("styret", Assert.Single(erasure.Values));
+    }
+
+    [Fact]
     public void a_page_without_texts_is_refused() =>
         Assert.Equal(PageRefusals.NoText, written.Write(editor, pageId, Page([]), now).Refusal);
 

@@ -41,16 +41,15 @@ public class NamingPages
     [InlineData("%d0%bb%d0%b0", "kbt", "kbt-12")]
     [InlineData("greek/%ce%b5-2", "kbt", "kbt-greek-2-12")]
     [InlineData("personvern", null, "personvern-12")]
-    [InlineData("ny", null, "ny-12")]
-    public void a_page_id_gets_its_centres_prefix_and_avoids_reserved_names(string path, string? centre, string id) =>
-        Assert.Equal(id, Names(path, centre)[0]);
+    public void a_slug_gets_its_centres_prefix_and_avoids_reserved_names(string path, string? centre, string slug) =>
+        Assert.Equal(slug, Names(path, centre)[0]);
 
     [Fact]
-    public void a_taken_page_id_has_two_fallbacks_with_suffixes() =>
+    public void a_taken_slug_has_two_fallbacks_with_suffixes() =>
         Assert.Equal(["kbt-kurs", "kbt-kurs-12", "kbt-kurs-abcdefabcdef"], Names("kurs", "kbt"));
 
     [Fact]
-    public void a_long_path_is_shortened_in_the_page_id() =>
+    public void a_long_path_is_shortened_in_the_slug() =>
         Assert.Matches(
             "^kbt-selvhjelpsgrupper.{1,40}-12$",
             Names(string.Join('/', Enumerable.Repeat("selvhjelpsgrupper", 6)), "kbt")[0]
@@ -65,8 +64,8 @@ public class NamingPages
 
     private static string[] Names(string path, string? centre) =>
         [
-            .. PageIds
-                .CandidateIdsBestFirst(
+            .. PageSlugs
+                .CandidatesBestFirst(
                     page,
                     path,
                     centre is null ? null : new OrganisationId(centre),

@@ -1,13 +1,12 @@
 using NetworkBackend.Pages;
-using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.SitePages;
 
-/// <summary>Chooses the id of a new page, which is also its address.</summary>
+/// <summary>Chooses the address of a new page: a slug for the whole network, and an id for a centre.</summary>
 /// <remarks>
-/// An id stays in the public log of changes, and a centre's title may name a visitor. So only the pages of the whole
-/// network are named after their titles.
+/// An address stays when the title is corrected, and a centre's title may name a visitor. So only the pages of the
+/// whole network are named after their titles.
 /// </remarks>
 internal static class NewPageIds
 {
@@ -15,7 +14,7 @@ internal static class NewPageIds
     private const int SuffixLength = 6;
     private const int OpaqueLength = 10;
 
-    /// <summary>Possible ids, the best first. None for a title without letters or digits.</summary>
+    /// <summary>Possible addresses, the best first. None for a title without letters or digits.</summary>
     /// <param name="digest">A text that only this submission has, so that sending it again finds the same page.</param>
     public static IEnumerable<PageId> CandidatesFor(string title, OrganisationId? centre, string digest)
     {
@@ -30,7 +29,7 @@ internal static class NewPageIds
             : [Truncate(slug, MaxLength), $"{Truncate(slug, MaxLength - SuffixLength - 1)}-{digest[..SuffixLength]}"];
         foreach (var candidate in names)
         {
-            if (candidate != DeskLinks.New && PageId.TryFrom(candidate, out var id))
+            if (PageId.TryFrom(candidate, out var id))
             {
                 yield return id;
             }

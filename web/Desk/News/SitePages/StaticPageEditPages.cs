@@ -85,6 +85,13 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         var name = request.RouteValues["side"];
         var isNew = name == DeskLinks.New;
         var isNamed = PageId.TryFrom(name, out var id) && !isNew;
+        if (isNamed)
+        {
+            // The form's address is stored with unsaved texts, so it must not have the slug.
+            id = await grains.PageQueries.GetId(id, cancellation);
+            name = id.Value;
+        }
+
         var words = request.Context.Words;
         var page = isNamed ? (await grains.Page(id).GetIncludingHidden(request.By, cancellation)).Value : null;
         var isHidden = page is { IsHidden: true };
@@ -151,7 +158,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
                 ? await CreatePage(request, change, cancellation)
                 : await grains.Page(id).Revise(edit.Command, change, cancellation);
         return saved.Select(it =>
-            DeskResponse.Redirect(request.Context.Site.Links.PathOf(it.Id)) with
+            DeskResponse.Redirect(request.Context.Site.Links.PathOf(it.Slug)) with
             {
                 ClearsUnsavedText = true,
             }
@@ -167,9 +174,11 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         var isOwn = request.Context.IsCentre && request.ReadText(Owner) != WholeNetwork;
         OrganisationId? centre = isOwn ? request.Organisation : null;
         Outcome<PageView> created = DeskWords.InvalidInputRefusal(request.Context.Words.NameNeedsLetters);
-        foreach (var id in NewPageIds.CandidatesFor(content.Texts[0].Title, centre, request.SubmissionDigest()))
+        foreach (var slug in NewPageIds.CandidatesFor(content.Texts[0].Title, centre, request.SubmissionDigest()))
         {
-            created = await grains.Page(id).Create(request.CreateCommand($":{id}"), new(centre, content), cancellation);
+            var id = isOwn ? slug : await grains.PageQueries.GetId(slug, cancellation);
+            NewPage page = new(centre, content with { Slug = slug });
+            created = await grains.Page(id).Create(request.CreateCommand($":{id}"), page, cancellation);
             if (created.Refusal?.Code != "page.id_taken")
             {
                 break;

@@ -171,7 +171,8 @@ public class TakingBackAVersion(RunningGateway gateway)
         await editor.Open($"/desk/{centre}/sider/{page}");
         await editor.Press("Publiser", ("tekst-side", "Ring oss."));
 
-        var versionsPath = $"/desk/{centre}/versjoner/side/{page}/alt";
+        var id = (await gateway.Public.Get($"/v1/pages/{page}")).Text("id");
+        var versionsPath = $"/desk/{centre}/versjoner/side/{id}/alt";
         await editor.Open($"{versionsPath}/1");
         await editor.Press("Ta tilbake");
         Assert.Equal("Ring Kari.", Field(editor, "tekst-side"));

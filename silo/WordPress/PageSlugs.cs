@@ -6,23 +6,20 @@ using NetworkBackend.Pages;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>
-/// Names pages after their old URL. A centre's pages begin with its id, so that none becomes that of another centre or
-/// of the network.
+/// Names pages after their old URL. The slugs of a centre's pages begin with its id, so that none takes the address of
+/// another centre or of the network.
 /// </summary>
-internal static partial class PageIds
+internal static partial class PageSlugs
 {
     private const int MaxLength = 64;
 
-    /// <summary>The name of the desk's form for a new page.</summary>
-    private const string New = "ny";
-
-    /// <summary>Possible ids, the best first. The last ones are unique within the site, and on this server.</summary>
+    /// <summary>Possible slugs, the best first. The last ones are unique within the site, and on this server.</summary>
     /// <param name="path">
     /// The part of its URL to name it after: the last one, or the whole path where other pages end in the same.
     /// </param>
     /// <param name="centre">The centre that it belongs to; null for the whole network.</param>
     /// <param name="digest">A text that only this page has.</param>
-    public static IEnumerable<PageId> CandidateIdsBestFirst(
+    public static IEnumerable<PageId> CandidatesBestFirst(
         WordPressItem page,
         string path,
         OrganisationId? centre,
@@ -39,7 +36,7 @@ internal static partial class PageIds
         var isWhole = name.Length is > 0 and <= MaxLength && !path.Any(it => char.IsLetter(it) && !char.IsAscii(it));
         return new[] { isWhole ? name : "", Ended(page.Id.ToString(CultureInfo.InvariantCulture)), Ended(digest[..12]) }
             .Select(it => PageId.TryFrom(it, out var id) ? id : default)
-            .Where(it => it != default && it.Value != New && !PageId.Fixed.Contains(it));
+            .Where(it => it != default && !PageId.Fixed.Contains(it));
     }
 
     [GeneratedRegex("[^a-z0-9]+")]
