@@ -67,6 +67,7 @@ internal static class Gateway
             .AddSiteAndDesk();
         services
             .AddSingleton<FileTextReading>(it => it.GetRequiredService<FileTextReader>().ExtractTextOneAtATime)
+            .AddSingleton<AuthorRemoval>(it => it.GetRequiredService<FileTextReader>().RemoveAuthorsOneAtATime)
             .AddSingleton<FileIntake>();
         services
             .AddScoped<CallerOfRequest>()

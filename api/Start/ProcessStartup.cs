@@ -22,6 +22,11 @@ internal static class ProcessStartup
             return FileTextChildProcess.ExtractStandardInputToOutput(mediaType, length);
         }
 
+        if (arguments is [FileTextChildProcess.AuthorRemovalName, var officeLength])
+        {
+            return FileTextChildProcess.CopyStandardInputWithoutAuthors(officeLength);
+        }
+
         if (arguments.Contains("--help"))
         {
             Console.Write(OptionsDocument.ToHelpText());

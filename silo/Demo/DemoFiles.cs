@@ -29,8 +29,10 @@ internal sealed class DemoFiles(IGrainFactory grains)
             );
             var path = Path.Combine(folder, name);
             var text = await File.ReadAllTextAsync(Path.ChangeExtension(path, ".txt"), cancellation);
-            FileIntake intake = new(grains, (_, _, _, _, _) =>
-                Task.FromResult(new FileText(text, FileReading.Everything))
+            FileIntake intake = new(
+                grains,
+                read: (_, _, _, _, _) => Task.FromResult(new FileText(text, FileReading.Everything)),
+                removeAuthors: (_, _, _, _, _) => throw new NotSupportedException("The demo has only PDFs.")
             );
             await using var content = File.OpenRead(path);
             var file = await intake.Receive(

@@ -106,6 +106,7 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
                 {
                     FileFault.Empty => "the file is empty",
                     FileFault.TooLarge => "the file is larger than 100 MiB",
+                    FileFault.Busy => "the server was too busy for the file; import again",
                     _ => "the file is not what its name says",
                 }
             );

@@ -99,7 +99,11 @@ internal static class FileCosts
     private static async Task Store(RunningSilo silo, string name, byte[] content)
     {
         "%PDF-"u8.CopyTo(content);
-        FileIntake intake = new(silo.Grains, (_, _, _, _, _) => Task.FromResult(FileText.None));
+        FileIntake intake = new(
+            silo.Grains,
+            read: (_, _, _, _, _) => Task.FromResult(FileText.None),
+            removeAuthors: (_, _, _, _, _) => throw new NotSupportedException("A PDF keeps its bytes.")
+        );
         using MemoryStream stream = new(content);
         var file = await intake.Receive(
             $"{name}.pdf",

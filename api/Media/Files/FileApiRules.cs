@@ -14,6 +14,19 @@ internal static class FileApiRules
             """
         );
 
+    public static ApiRule AuthorsOfOfficeFiles =>
+        new(
+            [FileOperations.UploadFile],
+            """
+            A Word, PowerPoint, Excel or OpenDocument file is stored without the names of its author, its last editor,
+            its manager and the authors of comments and tracked changes, and without its custom properties. `bytes` and
+            `sha256` describe the stored file. An `externalId` or an `Idempotency-Key` still recognises the same upload.
+            Such a file gets `422 file.other_kind` if it is damaged, and `503` if the server has no time for it.
+
+            A PDF, an EPUB and the submitted file of a joint response keep their bytes, with any author in them.
+            """
+        );
+
     public static ApiRule ReplacingAFile =>
         new(
             [FileOperations.UploadFile],

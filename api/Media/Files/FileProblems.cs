@@ -12,7 +12,7 @@ internal static class FileProblems
         422, "file.unknown_kind", $"Send a file whose `name` ends in {string.Join(", ", FileKind.All.Select(it => it.Ending))}. Save others as PDF first.");
 
     public static Problem OtherKind { get; } = new(
-        422, "file.other_kind", "The file is not what the ending of its `name` says. Open it, and save it again as PDF.");
+        422, "file.other_kind", "The file is damaged, or is not what the ending of its `name` says. Open it, and save it again as PDF.");
 
     public static Problem TooLarge { get; } = new(
         413, "file.too_large",
@@ -29,6 +29,7 @@ internal static class FileProblems
         FileFault.Empty => Empty,
         FileFault.UnknownKind => UnknownKind,
         FileFault.OtherKind => OtherKind,
+        FileFault.Busy => GatewayProblems.Overloaded,
         _ => TooLarge,
     };
 }

@@ -13,7 +13,7 @@ namespace NetworkBackend.Api.Files;
 /// The type of a PDF, Word, PowerPoint, Excel or OpenDocument file, such as <c>application/pdf</c>.
 /// </param>
 /// <param name="Bytes">The size.</param>
-/// <param name="Sha256">The SHA-256 of the bytes, in lower-case hex.</param>
+/// <param name="Sha256">The SHA-256 of the bytes that readers download, in lower-case hex.</param>
 /// <param name="Url">The path of the newest version. It stays the same when a new version replaces this one.</param>
 /// <param name="VersionUrl">The path of exactly this version. Once it is replaced, only its owner reads it.</param>
 internal sealed record AttachedFileResponse(

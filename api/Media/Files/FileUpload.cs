@@ -88,7 +88,7 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
                     CommandIds.FingerprintRequest(
                         request.Method,
                         $"{path}{request.QueryString}",
-                        Encoding.ASCII.GetBytes(file.Hash)
+                        Encoding.ASCII.GetBytes(file.SentHash)
                     ),
                     null
                 ),

@@ -93,6 +93,7 @@ public sealed partial record FileParts(string Upload, string Secret)
 /// <param name="MediaType">One of <see cref="FileKind.All"/>.</param>
 /// <param name="Length">In bytes.</param>
 /// <param name="Hash">SHA-256 of the bytes, in lower-case hex.</param>
+/// <param name="SentHash">The same before its authors were removed. A repeated upload is recognised by it.</param>
 /// <param name="Text">The text in it.</param>
 [GenerateSerializer, Immutable, Alias("file-draft")]
 public sealed partial record FileDraft(
@@ -102,6 +103,7 @@ public sealed partial record FileDraft(
     string MediaType,
     long Length,
     string Hash,
+    string SentHash,
     FileParts Parts,
     FileText Text
 );

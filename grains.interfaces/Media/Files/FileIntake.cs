@@ -18,6 +18,23 @@ public delegate Task<FileText> FileTextReading(
 );
 
 /// <summary>
+/// Writes an Office file without the names of its authors. Takes bounded time and memory, whatever the file is like.
+/// </summary>
+/// <param name="length">The size of the file in bytes.</param>
+/// <param name="send">Writes the file to a stream.</param>
+/// <param name="receive">Reads the result from a stream.</param>
+/// <param name="time">What waiting and working may take. It is used up here.</param>
+/// <param name="cancellation">Stops the work.</param>
+/// <returns>Why the result must not be used; null if it is complete.</returns>
+public delegate Task<FileFault?> AuthorRemoval(
+    long length,
+    Func<Stream, CancellationToken, Task> send,
+    Func<Stream, CancellationToken, Task> receive,
+    ReadingTime time,
+    CancellationToken cancellation
+);
+
+/// <summary>
 /// The time that is left to read the files of one request, which is answered within 50 seconds of its last byte:
 /// reverse proxies give up after 60.
 /// </summary>
@@ -38,9 +55,12 @@ public enum FileFault
     /// <summary>The ending of its name is none of <see cref="FileKind.All"/>.</summary>
     UnknownKind,
 
-    /// <summary>It is not what the ending of its name says.</summary>
+    /// <summary>It is not what the ending of its name says, or is a damaged Office file.</summary>
     OtherKind,
     TooLarge,
+
+    /// <summary>The server had no time to remove its authors.</summary>
+    Busy,
 }
 
 /// <summary>A file that was received and belongs to nothing yet, or why it was not taken.</summary>
@@ -48,6 +68,7 @@ public enum FileFault
 /// <param name="Kind">Its type.</param>
 /// <param name="Length">In bytes.</param>
 /// <param name="Hash">SHA-256 of the bytes, in lower-case hex.</param>
+/// <param name="SentHash">As <see cref="FileDraft.SentHash"/>.</param>
 /// <param name="Text">The text in it.</param>
 /// <param name="Fault">The fault; null if it was taken.</param>
 public sealed record ReceivedFile(
@@ -55,6 +76,7 @@ public sealed record ReceivedFile(
     FileKind? Kind,
     long Length,
     string Hash,
+    string SentHash,
     FileParts? Parts,
     FileText Text,
     FileFault? Fault = null
@@ -62,13 +84,14 @@ public sealed record ReceivedFile(
 {
     /// <summary>The request to store it.</summary>
     public FileDraft ToDraft(Members.OrganisationId owner, FileId? replaces) =>
-        new(owner, replaces, Name, Kind!.MediaType, Length, Hash, Parts!, Text);
+        new(owner, replaces, Name, Kind!.MediaType, Length, Hash, SentHash, Parts!, Text);
 }
 
 /// <summary>Receives files in parts, so that none is whole in memory. Thread-safe.</summary>
 /// <param name="grains">Store the parts.</param>
 /// <param name="read">Reads the text of a complete file.</param>
-public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
+/// <param name="removeAuthors">Cleans a complete Office file.</param>
+public sealed class FileIntake(IGrainFactory grains, FileTextReading read, AuthorRemoval removeAuthors)
 {
     /// <summary>The maximum size in bytes. Films are larger, and are links.</summary>
     public const long Largest = 100L * 1024 * 1024;
@@ -103,42 +126,82 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
             return RefusedFile(name, FileFault.UnknownKind);
         }
 
-        FileParts parts = new(
-            Guid.CreateVersion7().ToString("N"),
-            Convert.ToBase64String(RandomNumberGenerator.GetBytes(32))
-        );
-        var isTaken = false;
+        var sentParts = CreateParts();
+        var cleanedParts = kind.IsOffice ? CreateParts() : sentParts;
+        HashSet<FileParts> unused = [sentParts, cleanedParts];
         try
         {
-            var (length, hash, fault) = await Receive(kind, parts, next, cancellation);
-            if (fault is not null)
+            var sent = await WriteParts(kind, sentParts, next, cancellation);
+            var file = await NeedsCleaning(kind, sent, cancellation)
+                ? await WriteWithoutAuthors(kind, sent, cleanedParts, time, cancellation)
+                : sent;
+            if (file.Fault is { } fault)
             {
-                return RefusedFile(name, fault.Value);
+                return RefusedFile(name, fault);
             }
 
             var text = await read(
                 kind.MediaType,
-                length,
-                (to, stop) => CopyPartsToStream(parts, length, to, stop),
+                file.Length,
+                (to, stop) => CopyToStream(file, to, stop),
                 time,
                 cancellation
             );
-            isTaken = true;
-            return new(name, kind, length, hash, parts, text);
+            unused.Remove(file.Parts);
+            return new(name, kind, file.Length, file.Hash, sent.Hash, file.Parts, text);
         }
         finally
         {
-            if (!isTaken)
-            {
-                await Discard(parts);
-            }
+            await Task.WhenAll(unused.Select(Discard));
         }
     }
 
     /// <summary>Deletes a received file that was not stored.</summary>
     public Task Discard(FileParts parts) => grains.FileQueries.DiscardUpload(parts, CancellationToken.None);
 
-    private async Task<(long Length, string Hash, FileFault? Fault)> Receive(
+    private static FileParts CreateParts() =>
+        new(Guid.CreateVersion7().ToString("N"), Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)));
+
+    /// <summary>A submitted letter keeps its bytes, because readers verify it by their hash.</summary>
+    private async Task<bool> NeedsCleaning(FileKind kind, WrittenFile sent, CancellationToken cancellation)
+    {
+        if (!kind.IsOffice || sent.Fault is not null)
+        {
+            return false;
+        }
+
+        var submission = await grains.ConsultationQueries.GetIdBySubmittedFile(new(sent.Hash), cancellation);
+        return !submission.Succeeded;
+    }
+
+    private async Task<WrittenFile> WriteWithoutAuthors(
+        FileKind kind,
+        WrittenFile sent,
+        FileParts parts,
+        ReadingTime time,
+        CancellationToken cancellation
+    )
+    {
+        WrittenFile? cleaned = null;
+        var fault = await removeAuthors(
+            sent.Length,
+            (to, stop) => CopyToStream(sent, to, stop),
+            WriteCleaned,
+            time,
+            cancellation
+        );
+        return fault is null ? cleaned! : sent with { Fault = fault };
+
+        async Task WriteCleaned(Stream source, CancellationToken stop) =>
+            cleaned = await WriteParts(
+                kind,
+                parts,
+                (buffer, reading) => source.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, reading),
+                stop
+            );
+    }
+
+    private async Task<WrittenFile> WriteParts(
         FileKind kind,
         FileParts parts,
         Func<Memory<byte>, CancellationToken, ValueTask<int>> next,
@@ -163,7 +226,7 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
                 };
                 if (fault is not null || count == 0)
                 {
-                    return (length, Convert.ToHexStringLower(hash.GetHashAndReset()), fault);
+                    return new(parts, length, Convert.ToHexStringLower(hash.GetHashAndReset()), fault);
                 }
 
                 hash.AppendData(buffer, 0, count);
@@ -175,7 +238,7 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
                 );
                 if (count < FileParts.Size)
                 {
-                    return (length, Convert.ToHexStringLower(hash.GetHashAndReset()), null);
+                    return new(parts, length, Convert.ToHexStringLower(hash.GetHashAndReset()), Fault: null);
                 }
             }
         }
@@ -185,12 +248,12 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
         }
     }
 
-    private async Task CopyPartsToStream(FileParts parts, long length, Stream to, CancellationToken cancellation)
+    private async Task CopyToStream(WrittenFile file, Stream to, CancellationToken cancellation)
     {
-        for (var number = 0; (long)number * FileParts.Size < length; number++)
+        for (var number = 0; (long)number * FileParts.Size < file.Length; number++)
         {
             await to.WriteAsync(
-                (await grains.FileQueries.GetUploadPart(parts, number, cancellation)).AsMemory(),
+                (await grains.FileQueries.GetUploadPart(file.Parts, number, cancellation)).AsMemory(),
                 cancellation
             );
         }
@@ -207,5 +270,7 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
     }
 
     private static ReceivedFile RefusedFile(string name, FileFault fault) =>
-        new(name, Kind: null, 0, "", Parts: null, FileText.None, fault);
+        new(name, Kind: null, 0, Hash: "", SentHash: "", Parts: null, FileText.None, fault);
+
+    private sealed record WrittenFile(FileParts Parts, long Length, string Hash, FileFault? Fault);
 }

@@ -27,6 +27,11 @@ public sealed record FileKind(string Ending, string MediaType, string Name, Immu
         new(".epub", "application/epub+zip", "EPUB", zip),
     ];
 
+    /// <summary>True for the types that are stored without the names of their authors.</summary>
+    public bool IsOffice =>
+        MediaType.StartsWith(Office, StringComparison.Ordinal)
+        || MediaType.StartsWith(OpenDocument, StringComparison.Ordinal);
+
     /// <summary>The type that a file name says; null for another one.</summary>
     public static FileKind? Of(string name) =>
         All.FirstOrDefault(it => name.EndsWith(it.Ending, StringComparison.OrdinalIgnoreCase));

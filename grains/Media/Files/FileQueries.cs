@@ -124,7 +124,8 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
 
     public async Task<Outcome<FileView>> CompleteUpload(Caller by, FileDraft draft, CancellationToken cancellation)
     {
-        var first = await Store(salt: "");
+        // An earlier release may have stored the same upload with its authors, and that file must not be used again.
+        var first = await Store(salt: draft.Hash == draft.SentHash ? "" : "without authors");
         var stored = first.Succeeded ? first : await Store(salt: draft.Parts.Upload);
         await DiscardUpload(draft.Parts, CancellationToken.None);
         return stored;
@@ -132,7 +133,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         Task<Outcome<FileView>> Store(string salt)
         {
             var digest = Digest.Of(
-                $"{draft.Owner}\n{draft.Replaces}\n{draft.Name}\n{draft.Hash}\n{draft.Text.Reading}\n{salt}"
+                $"{draft.Owner}\n{draft.Replaces}\n{draft.Name}\n{draft.SentHash}\n{draft.Text.Reading}\n{salt}"
             );
             return GrainFactory
                 .File(new($"fil-{digest[..24]}"))

@@ -113,13 +113,13 @@ internal static partial class OfficeTextExtractor
     /// <summary>The groups have the names of <see cref="DocumentPart"/>.</summary>
     [GeneratedRegex(
         """
-            \A(?: (?<Properties> docProps/(core|app|custom)\.xml | meta\.xml | .+\.opf )
+            \A(?: (?<Properties> docProps/(core|app)\.xml | meta\.xml | .+\.opf )
               | (?<Page> word/document\d*\.xml | ppt/slides/[^/]+\.xml )
               | (?<Shown> word/(footnotes|endnotes|header\d*|footer\d*)\.xml | ppt/notesSlides/[^/]+\.xml | xl/sharedStrings\.xml
                   | xl/(worksheets|drawings)/[^/]+\.xml | (word|ppt|xl)/diagrams/data\d*\.xml )
               | (?<OpenDocument> (.+/)?(content|styles)\.xml (?<!(word|xl|ppt)/styles\.xml) (?<!glossary/styles\.xml) )
               | (?<Html> .+\.x?html? )
-              | (?<Remarks> (word|xl)/comments\d*\.xml | (ppt|xl)/(comments|threadedComments|persons)/[^/]+\.xml | ppt/(commentAuthors|authors)\.xml
+              | (?<Remarks> (word|xl)/comments\d*\.xml | (ppt|xl)/(comments|threadedComments)/[^/]+\.xml
                   | (word|ppt|xl)/charts/chart[^/]*\.xml | ppt/slide(Master|Layout)s/[^/]+\.xml | xl/workbook\.xml | xl/pivotCache/[^/]+\.xml | .+\.rels )
               | (?<Embedded> (word|ppt|xl)/embeddings/.*[^/] | word/afchunk[^/]* | Object\ \d+ ) )\z
             """,
@@ -150,8 +150,7 @@ internal enum DocumentPart
     Html,
 
     /// <summary>
-    /// Comments and their authors, templates of slides, names of sheets, the data behind charts and tables, and where
-    /// links lead.
+    /// Comments, templates of slides, names of sheets, the data behind charts and tables, and where links lead.
     /// </summary>
     Remarks,
 

@@ -168,24 +168,13 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, Hidin
     {
         switch (part, element)
         {
-            case (_, "author") when text.StartsWith("tc={", StringComparison.Ordinal):
-                break; // Excel's id of a thread, whose people are in another part
-            case (not DocumentPart.Html, "creator" or "initial-creator" or "lastModifiedBy" or "author" or "Manager"):
+            case (DocumentPart.Properties, "creator"):
                 output.WriteDocumentProperty(FileTextKind.Author, text);
                 break;
             case (DocumentPart.Properties, "title"):
                 output.WriteDocumentProperty(isEmbedded ? FileTextKind.Unsearched : FileTextKind.Title, text);
                 break;
-            case (
-                DocumentPart.Properties,
-                "subject"
-                    or "description"
-                    or "keywords"
-                    or "keyword"
-                    or "Company"
-                    or "lpwstr"
-                    or "user-defined"
-            ):
+            case (DocumentPart.Properties, "subject" or "description" or "keywords" or "keyword" or "Company"):
             case (DocumentPart.OpenDocument, "desc" or "title") when _open.Contains("frame"):
                 output.WriteLine(FileTextKind.Unsearched, text);
                 break;
@@ -288,9 +277,6 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, Hidin
     {
         switch (element, name)
         {
-            case (_, "author") or ("cmAuthor" or "author", "name") or ("person", "displayName"):
-                output.WriteDocumentProperty(FileTextKind.Author, value);
-                break;
             case ("table-cell", "value") or ("n", "v"):
                 WriteCellNumber(value);
                 break;

@@ -35,7 +35,11 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     ];
 
     /// <summary>Refusals of another grain, which the operation reads as an empty result.</summary>
-    private static readonly (string Operation, string Code)[] discarded = [("closeCentre", "source.list_not_yours")];
+    private static readonly (string Operation, string Code)[] discarded =
+    [
+        ("closeCentre", "source.list_not_yours"),
+        ("uploadFile", "submission.unknown_file"),
+    ];
 
     // csharpier-ignore
     /// <summary>

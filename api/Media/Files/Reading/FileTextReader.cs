@@ -9,8 +9,8 @@ using NetworkBackend.Formats.PdfAndOfficeText;
 namespace NetworkBackend.Api.Files.Reading;
 
 /// <summary>
-/// Reads the text in a file with a process of its own: a damaged or hostile file can take endless time, all memory or
-/// the whole process. One at a time.
+/// Reads the text in a file, or removes its authors, with a process of its own: a damaged or hostile file can take
+/// endless time, all memory or the whole process. One at a time.
 /// </summary>
 internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTextReader> log) : IDisposable, ISingleton
 {
@@ -33,6 +33,54 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         CancellationToken cancellation
     )
     {
+        var written = "";
+        var exitCode = await RunOneAtATime(
+            [FileTextChildProcess.Name, mediaType, length.ToString(CultureInfo.InvariantCulture)],
+            send,
+            ReadText,
+            time,
+            cancellation
+        );
+        return FileTextOutput.Parse(written, isWhole: exitCode == 0);
+
+        async Task ReadText(StreamReader output) => written = await ReadProcessOutput(output, cancellation);
+    }
+
+    /// <inheritdoc cref="AuthorRemoval"/>
+    public async Task<FileFault?> RemoveAuthorsOneAtATime(
+        long length,
+        Func<Stream, CancellationToken, Task> send,
+        Func<Stream, CancellationToken, Task> receive,
+        ReadingTime time,
+        CancellationToken cancellation
+    )
+    {
+        var exitCode = await RunOneAtATime(
+            [FileTextChildProcess.AuthorRemovalName, length.ToString(CultureInfo.InvariantCulture)],
+            send,
+            output => receive(output.BaseStream, cancellation),
+            time,
+            cancellation
+        );
+        return exitCode switch
+        {
+            0 => null,
+            null => FileFault.Busy,
+            _ => FileFault.OtherKind,
+        };
+    }
+
+    public void Dispose() => _turn.Dispose();
+
+    /// <summary>Returns the exit code; null if the process did not start, or the request's time ran out.</summary>
+    private async Task<int?> RunOneAtATime(
+        string[] arguments,
+        Func<Stream, CancellationToken, Task> send,
+        Func<StreamReader, Task> receive,
+        ReadingTime time,
+        CancellationToken cancellation
+    )
+    {
         var began = clock.GetTimestamp();
         using CancellationTokenSource timeout = new(time.Left, clock),
             stopping = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
@@ -41,7 +89,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
             await _turn.WaitAsync(stopping.Token);
             try
             {
-                return await ReadInChildProcess(mediaType, length, send, stopping, cancellation);
+                return await RunChildProcess(arguments, send, receive, stopping, cancellation);
             }
             finally
             {
@@ -51,12 +99,12 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
             NoReaderFree();
-            return FileText.None;
+            return null;
         }
         catch (Exception error) when (error is Win32Exception or InvalidOperationException)
         {
             NotStarted(error);
-            return FileText.None;
+            return null;
         }
         finally
         {
@@ -64,32 +112,32 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         }
     }
 
-    public void Dispose() => _turn.Dispose();
-
-    /// <summary>When the time is over, the process is ended. What it has written until then counts.</summary>
-    private async Task<FileText> ReadInChildProcess(
-        string mediaType,
-        long length,
+    /// <summary>When the time is over, the process is ended. What it has written until then is received.</summary>
+    private async Task<int?> RunChildProcess(
+        string[] arguments,
         Func<Stream, CancellationToken, Task> send,
+        Func<StreamReader, Task> receive,
         CancellationTokenSource stopping,
         CancellationToken cancellation
     )
     {
-        using var process = Process.Start(CreateStartInfo(mediaType, length))!;
+        using var process = Process.Start(CreateStartInfo(arguments))!;
         MarkAsFirstOomVictim(process);
         var watched = KillOnTimeout(process, stopping.Token);
         try
         {
             var sent = SendFileToProcess(process, send, stopping.Token);
-            var written = await ReadProcessOutput(process, cancellation);
+            await receive(process.StandardOutput);
+            process.StandardOutput.Close(); // so that it does not wait with more than is wanted
             await sent;
             await process.WaitForExitAsync(cancellation);
             if (stopping.IsCancellationRequested && process.ExitCode != 0)
             {
                 TookTooLong();
+                return null;
             }
 
-            return FileTextOutput.Parse(written, isWhole: process.ExitCode == 0);
+            return process.ExitCode;
         }
         finally
         {
@@ -153,15 +201,12 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         }
     }
 
-    private static async Task<string> ReadProcessOutput(Process process, CancellationToken cancellation)
+    private static async Task<string> ReadProcessOutput(StreamReader output, CancellationToken cancellation)
     {
         var buffer = ArrayPool<char>.Shared.Rent(FileTextOutput.MaxLength);
         try
         {
-            var count = await process.StandardOutput.ReadBlockAsync(
-                buffer.AsMemory(..FileTextOutput.MaxLength),
-                cancellation
-            );
+            var count = await output.ReadBlockAsync(buffer.AsMemory(..FileTextOutput.MaxLength), cancellation);
             return new string(buffer, 0, count);
         }
         finally
@@ -171,30 +216,18 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     }
 
     /// <summary>This program with another task. It gets no secrets from the environment.</summary>
-    private static ProcessStartInfo CreateStartInfo(string mediaType, long length)
+    private static ProcessStartInfo CreateStartInfo(string[] arguments)
     {
         var own = Environment.ProcessPath!;
         var library = typeof(FileTextReader).Assembly.Location;
-        ProcessStartInfo start = new(own)
+        string[] allArguments = Path.GetFileNameWithoutExtension(own) == "dotnet" ? [library, .. arguments] : arguments;
+        ProcessStartInfo start = new(own, allArguments)
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             StandardOutputEncoding = Encoding.UTF8,
         };
-        foreach (
-            var argument in (string[])
-                [
-                    .. Path.GetFileNameWithoutExtension(own) == "dotnet" ? [library] : Array.Empty<string>(),
-                    FileTextChildProcess.Name,
-                    mediaType,
-                    length.ToString(CultureInfo.InvariantCulture),
-                ]
-        )
-        {
-            start.ArgumentList.Add(argument);
-        }
-
         foreach (
             var name in start.Environment.Keys.Where(it => it is not ("PATH" or "HOME" or "DOTNET_ROOT")).ToArray()
         )
@@ -208,18 +241,12 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         return start;
     }
 
-    [LoggerMessage(
-        LogLevel.Warning,
-        "The text of a file could not be read, because the program for that did not start. It is not searched"
-    )]
+    [LoggerMessage(LogLevel.Warning, "A file was not read or cleaned, because the program for that did not start")]
     private partial void NotStarted(Exception error);
 
-    [LoggerMessage(LogLevel.Warning, "Reading the text of a file took too long. What was not read is not searched")]
+    [LoggerMessage(LogLevel.Warning, "Reading or cleaning a file took too long")]
     private partial void TookTooLong();
 
-    [LoggerMessage(
-        LogLevel.Warning,
-        "The text of a file was not read, because other files took all the time. It is stored, and marked as unread"
-    )]
+    [LoggerMessage(LogLevel.Warning, "A file was not read or cleaned, because other files took all the time")]
     private partial void NoReaderFree();
 }

@@ -130,8 +130,10 @@ public class KeepingFiles
         FileId? replaces = null
     )
     {
-        FileIntake intake = new(silo.Grains, (_, _, _, _, _) =>
-            Task.FromResult(new FileText(text, FileReading.Everything))
+        FileIntake intake = new(
+            silo.Grains,
+            read: (_, _, _, _, _) => Task.FromResult(new FileText(text, FileReading.Everything)),
+            removeAuthors: (_, _, _, _, _) => throw new NotSupportedException("A PDF keeps its bytes.")
         );
         using MemoryStream stream = new(content);
         var file = await intake.Receive(

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 using System.Xml.Linq;
 using AngleSharp.Html.Parser;
@@ -151,6 +152,24 @@ public class SharingFiles(RunningGateway gateway)
             var found = await gateway.Public.Get($"/v1/search?q={Uri.EscapeDataString(wanted)}").IsStatus(200);
             Assert.Equal(update.Text("id"), Assert.Single(found.Items).GetProperty("id").GetString());
         }
+    }
+
+    [Fact]
+    public async Task a_word_file_is_published_without_its_author_and_the_same_upload_is_recognised()
+    {
+        var centre = await gateway.CreateCentre();
+        var story = Papers.WordBy("Torunn Viksveen", "En deltaker forteller");
+        var key = ("Idempotency-Key", $"historie-{centre}");
+        var file = await Send(centre, story, "historie.docx", "", key).IsStatus(201);
+        await Publish(centre, file.Text("id"));
+
+        var download = await gateway.Public.Get(file.Text("url")).IsStatus(200);
+
+        Assert.DoesNotContain("Torunn", Papers.Unzip(download.Body), StringComparison.Ordinal);
+        Assert.Contains("En deltaker forteller", Papers.Unzip(download.Body), StringComparison.Ordinal);
+        Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(download.Body)), file.Text("sha256"));
+        Assert.Equal(file.Text("id"), (await Send(centre, story, "historie.docx", "", key)).Text("id"));
+        await Send(centre, story[..^30], "avkortet.docx").IsProblem(422, "file.other_kind");
     }
 
     [Fact]

@@ -55,6 +55,20 @@ public class WaitingForTheReader
         Assert.Equal(FileReading.Nothing, text.Reading);
     }
 
+    [Fact]
+    public async Task an_office_file_is_not_taken_if_no_time_is_left_to_remove_its_authors()
+    {
+        using FileTextReader reader = new(TestClock.Real, NullLogger<FileTextReader>.Instance);
+        var fault = await reader.RemoveAuthorsOneAtATime(
+            10,
+            (_, stop) => new TaskCompletionSource().Task.WaitAsync(stop),
+            (output, stop) => output.CopyToAsync(Stream.Null, stop),
+            With(TimeSpan.Zero),
+            default
+        );
+        Assert.Equal(FileFault.Busy, fault);
+    }
+
     private static ReadingTime With(TimeSpan left)
     {
         ReadingTime time = new();

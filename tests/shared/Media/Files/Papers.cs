@@ -79,6 +79,27 @@ internal static class Papers
         );
     }
 
+    /// <summary>A Word document whose properties name its author.</summary>
+    public static byte[] WordBy(string author, string text) =>
+        Zip(
+            ("docProps/core.xml", $"<coreProperties><creator>{author}</creator></coreProperties>"),
+            ("word/document.xml", $"<document><p><t>{text}</t></p></document>")
+        );
+
+    /// <summary>The content of all files in an archive, one after the other.</summary>
+    public static string Unzip(byte[] file)
+    {
+        using ZipArchive archive = new(new MemoryStream(file));
+        StringBuilder content = new();
+        foreach (var entry in archive.Entries)
+        {
+            using StreamReader reader = new(entry.Open());
+            content.Append(reader.ReadToEnd());
+        }
+
+        return content.ToString();
+    }
+
     /// <summary>An archive with one file.</summary>
     public static byte[] Zip(string name, string content) => Zip((name, content));
 

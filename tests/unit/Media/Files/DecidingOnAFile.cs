@@ -17,6 +17,7 @@ public class DecidingOnAFile
         "application/pdf",
         Length: 100,
         "hash",
+        SentHash: "sent",
         new("upload", "secret"),
         new("", FileReading.Nothing)
     );

@@ -118,19 +118,13 @@ public class SeeingWhatReadersSee
         );
 
     [Fact]
-    public void each_author_and_reviser_of_a_document_is_listed_once()
+    public void each_author_of_an_epub_is_listed_once()
     {
-        var text = Read(
-            Office,
-            Papers.Zip(
-                (
-                    "docProps/core.xml",
-                    "<root><title>Min vei</title><creator>Kari Navngitt</creator><lastModifiedBy>Kari Navngitt</lastModifiedBy></root>"
-                ),
-                ("word/document.xml", "<p><ins author='Ola Retter'><r><t>Anonym</t></r></ins></p>")
-            )
-        );
-        Assert.Equal(("Kari Navngitt, Ola Retter", "Min vei", "Anonym\n"), (text.Authors, text.Title, text.Text));
+        const string Properties = "<root><title>Min vei</title><creator>Kari</creator><creator>Kari</creator></root>";
+
+        var text = Read(Office, Papers.Zip(("OEBPS/content.opf", Properties), ("OEBPS/1.xhtml", "<p>Anonym</p>")));
+
+        Assert.Equal(("Kari", "Min vei", "Anonym"), (text.Authors, text.Title, text.Text.Trim()));
     }
 
     [Fact]

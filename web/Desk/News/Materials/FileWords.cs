@@ -30,14 +30,10 @@ internal static class FileWords
             "Vi kan ikkje lese alt i denne fila. Ho har sider som er bilete, eller er svært lang. Sjå sjølv etter opplysningar om nokon.",
             "We could only read part of this file, because it is very long or some pages are images. Check it yourself for personal details."];
         public string AuthorsOfFile => words[
-            "Fila sier hvem som har skrevet i den:",
-            "Fila seier kven som har skrive i ho:",
-            "The file lists these authors:"];
+            "Alle som laster ned fila, kan se hvem som har skrevet i den:",
+            "Alle som lastar ned fila, kan sjå kven som har skrive i ho:",
+            "Anyone who downloads the file can see its authors:"];
         public string TitleOfFile => words["Fila har tittelen:", "Fila har tittelen:", "The file’s title is:"];
-        public string RemovingProperties => words[
-            "Alle som laster ned fila, kan se dette. I Word tar du det bort under Fil, Informasjon, Undersøk dokumentet. Legg så inn den nye fila.",
-            "Alle som lastar ned fila, kan sjå dette. I Word tek du det bort under Fil, Informasjon, Undersøk dokumentet. Legg så inn den nye fila.",
-            "Anyone who downloads the file can see these details. To remove them in Word, go to File, Info, Inspect Document, then upload the file again."];
         public string IsMaterial => words[
             "Er dette noe folk kan bruke lenge?",
             "Er dette noko folk kan bruke lenge?",
@@ -74,9 +70,13 @@ internal static class FileWords
                 $"Fila «{name}» er for stor. Ho kan vere {Most} MB. Gjer bilda i ho mindre, eller legg film på nett og lim inn lenkja.",
                 $"The file ‘{name}’ is over the {Most} MB limit. Compress its images or, if it is a video, upload it to a video site and paste the link."],
             FileFault.OtherKind => words[
-                $"Fila «{name}» er noe annet enn navnet sier. Åpne den, og lagre den som PDF.",
-                $"Fila «{name}» er noko anna enn namnet seier. Opne ho, og lagre ho som PDF.",
-                $"The file ‘{name}’ does not match its file type. Open it and save it as a PDF."],
+                $"Fila «{name}» er skadet, eller noe annet enn navnet sier. Åpne den, og lagre den som PDF.",
+                $"Fila «{name}» er skadd, eller noko anna enn namnet seier. Opne ho, og lagre ho som PDF.",
+                $"The file ‘{name}’ is damaged or does not match its file type. Open it and save it as a PDF."],
+            FileFault.Busy => words[
+                $"Vi rakk ikke å ta imot «{name}». Legg den ved en gang til.",
+                $"Vi rakk ikkje å ta imot «{name}». Legg ho ved ein gong til.",
+                $"We were too busy to process ‘{name}’. Please attach it again."],
             _ when Path.GetExtension(name).ToUpperInvariant() is ".JPG" or ".JPEG" or ".PNG" or ".WEBP" or ".GIF" or ".HEIC" => words[
                 $"«{name}» er et bilde. Legg det til som bilde, ikke som fil.",
                 $"«{name}» er eit bilde. Legg det til som bilde, ikkje som fil.",

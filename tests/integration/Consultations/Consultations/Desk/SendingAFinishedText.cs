@@ -45,6 +45,12 @@ public class SendingAFinishedText(RunningGateway gateway)
         await Tests.Waiting.Until(async () => (await gateway.Public.Get(addresses[^1])).Status == 200);
         Assert.All(await Task.WhenAll(addresses.Select(it => gateway.Public.Get(it))), it => it.IsStatus(200));
         Assert.Equal(file, (await gateway.Public.Get($"{text.Api}/submission/file")).Body);
+
+        // Other Word files lose their authors, and with them their hash.
+        var upload = $"/v1/files?owner={text.Lead}&name=svar.docx";
+        ByteArrayContent letter = new(file) { Headers = { ContentType = new("application/octet-stream") } };
+        var attached = await gateway.Operator.Send("POST", upload, letter).IsStatus(201);
+        Assert.Equal(await text.FixedFile(), attached.Text("sha256"));
     }
 
     [Theory, InlineData(""), InlineData("Skjema på regjeringen.no")]
