@@ -61,6 +61,11 @@ internal static class PictureApiRules
             not recognise a cropped, resized or recompressed version. To take a picture out of one item only, change
             that item.
 
+            A picture is in use while the current version of an item has it, also of a draft. Deleting an unused picture
+            whose copy is in use gets `409 picture.copy_in_use`, with the ids of those items in `errors`. Repeat the
+            request with `everywhere=true` to erase all copies. `everywhere=false` always deletes only this picture, and
+            the photo can be uploaded again.
+
             The change log has `picture.removed` for each copy that its readers could see. Captions and credits are
             erased in all revisions of all updates, which report that as `update.redacted`. In an update with several
             pictures, the next one takes its place. Other items keep the id.

@@ -114,10 +114,22 @@ internal sealed class PictureEndpoints : IEndpoints
 
     private static async Task<ApiResult<NoContent>> Delete(
         PictureId id,
+        PictureDeletion deletion,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Picture(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.Instance);
+    )
+    {
+        var command = deletion.AddToFingerprint(write.Command);
+        var removed = await grains.Picture(id).Remove(command, deletion.Everywhere, cancellation);
+        if (removed.Refusal is not { Code: "picture.copy_in_use" } refusal)
+        {
+            return removed.ToResult(_ => NoContent.Instance);
+        }
+
+        var uses = await grains.Picture(id).ListUsesOfCopies(command.By, cancellation);
+        return uses.Succeeded ? PictureDeletion.AddUses(refusal.ToProblem(), uses.Value) : uses.Refusal.ToProblem();
+    }
 
     private static async Task ServeImageIfVisible(
         PictureId id,

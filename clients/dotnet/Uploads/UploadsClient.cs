@@ -25,16 +25,29 @@ public sealed class UploadsClient
         CancellationToken cancellationToken = default
     ) => UploadAsync<UploadedFile>($"/v1/files?{QueryOf(file)}", content, idempotencyKey, cancellationToken);
 
-    /// <summary>Erases a picture permanently, also where it is shown.</summary>
+    /// <summary>
+    /// Erases a picture and the owner's other copies of it permanently, also where they are shown. With
+    /// <paramref name="everywhere"/> false, it erases only this picture. An unused picture whose copy is in use needs
+    /// true or false, and otherwise gets <c>picture.copy_in_use</c>.
+    /// </summary>
     public Task ErasePictureAsync(
         string id,
+        bool? everywhere = null,
         string? idempotencyKey = null,
         CancellationToken cancellationToken = default
-    ) =>
-        _transport.SendAsync(
-            new(HttpMethod.Delete, $"/v1/pictures/{Urls.Segment(id)}", Body: null, idempotencyKey),
+    )
+    {
+        var query = everywhere switch
+        {
+            true => "?everywhere=true",
+            false => "?everywhere=false",
+            null => "",
+        };
+        return _transport.SendAsync(
+            new(HttpMethod.Delete, $"/v1/pictures/{Urls.Segment(id)}{query}", Body: null, idempotencyKey),
             cancellationToken
         );
+    }
 
     /// <summary>Erases a version of a file that nothing shows.</summary>
     public Task EraseFileAsync(

@@ -21,9 +21,14 @@ export class Uploads {
     return this.#upload("/v1/files", content, file, options);
   }
 
-  /** Erases a picture and the owner's other copies of it permanently, also where they are shown. */
-  async erasePicture(id: string, options?: WriteOptions): Promise<void> {
-    await this.transport.request("DELETE", path`/v1/pictures/${id}`, options);
+  /**
+   * Erases a picture and the owner's other copies of it permanently, also where they are shown. With `everywhere`
+   * false, it erases only this picture. An unused picture whose copy is in use needs true or false, and otherwise gets
+   * `picture.copy_in_use`.
+   */
+  async erasePicture(id: string, options: WriteOptions & { everywhere?: boolean } = {}): Promise<void> {
+    const query = { everywhere: options.everywhere };
+    await this.transport.request("DELETE", path`/v1/pictures/${id}`, { ...options, query });
   }
 
   /** Erases a version of a file that nothing shows. */

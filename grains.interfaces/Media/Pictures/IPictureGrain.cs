@@ -47,8 +47,12 @@ public interface IPictureGrain : IOutboxOwner
     /// Erases the picture and its owner's other copies of the same <see cref="Photo"/>, wherever they are used, and
     /// keeps that photo from being stored again.
     /// </summary>
+    /// <param name="everywhere">
+    /// False erases this copy alone. Null is the same as true, but is refused with <c>picture.copy_in_use</c> if an
+    /// item has another copy and none has this one.
+    /// </param>
     [Alias("remove"), ResponseTimeout("00:00:30")]
-    Task<Outcome<PictureId>> Remove(Command command, CancellationToken cancellation);
+    Task<Outcome<PictureId>> Remove(Command command, bool? everywhere, CancellationToken cancellation);
 
     /// <summary>Deletes this copy alone, unless something shows it. Idempotent.</summary>
     [Alias("remove-unused")]

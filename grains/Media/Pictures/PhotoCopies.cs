@@ -14,16 +14,23 @@ internal static class PhotoCopies
         return found.FirstOrDefault();
     }
 
-    public static Task<ImmutableArray<PictureId>> ListCopies(
+    public static async Task<CopiesOfPhoto> ListCopies(
         IReadModel readModel,
         Photo photo,
         CancellationToken cancellation
-    ) =>
-        readModel.Query(
-            $"SELECT id FROM picture WHERE owner = {photo.Owner.Value} AND pixels = {photo.Pixels} ORDER BY id",
-            row => new PictureId(row.Text("id")),
+    )
+    {
+        var copies = await readModel.Query(
+            $"""
+            SELECT p.id AS id, (SELECT MAX(u.audience) FROM picture_use u WHERE u.picture = p.id) AS audience
+            FROM picture p WHERE p.owner = {photo.Owner.Value} AND p.pixels = {photo.Pixels} ORDER BY p.id
+            """,
+            row => (Id: new PictureId(row.Text("id")), IsInUse: row.LongOrNull("audience") > 0),
             cancellation
         );
+        var inUse = copies.Where(it => it.IsInUse).Select(it => it.Id);
+        return new(photo, [.. copies.Select(it => it.Id)], [.. inUse]);
+    }
 
     /// <summary>The items that have a copy, or had one. Only updates come with their titles.</summary>
     public static Task<ImmutableArray<PhotoUse>> ListUses(

@@ -47,7 +47,8 @@ internal sealed record PictureContext(
 );
 
 /// <summary>All pictures that a centre has stored of one photo.</summary>
-internal sealed record CopiesOfPhoto(Photo Photo, ImmutableArray<PictureId> Ids);
+/// <param name="InUse">Those that the current version of an item has, published or not.</param>
+internal sealed record CopiesOfPhoto(Photo Photo, ImmutableArray<PictureId> Ids, ImmutableArray<PictureId> InUse);
 
 /// <summary>The state of a picture.</summary>
 internal sealed record Picture
@@ -115,8 +116,8 @@ internal sealed record Picture
         return hash == Caption ? Decision.AlreadySo : new PictureDescribed(hash, context.Audience);
     }
 
-    /// <param name="allCopies">Erased as well; null to erase only this picture.</param>
-    public Decision<PictureEvent> Remove(PictureContext context, CopiesOfPhoto? allCopies)
+    /// <summary>Erases this copy alone.</summary>
+    public Decision<PictureEvent> Remove(PictureContext context)
     {
         if (CheckEditor(context.By) is { } refusal)
         {
@@ -125,13 +126,28 @@ internal sealed record Picture
 
         // Captions can name the people in the picture. The outbox has them erased also after a crash.
         bool? byStaff = context.By == Caller.System ? null : true;
-        var removal = Decision
+        return Decision
             .Of<PictureEvent>(new PictureRemoved(context.Audience, byStaff))
             .Writing(StoredPictures.EraseStatements(context.Id))
             .Writing(OutboxCall.EnqueueStatement(context.Stream, context.Now));
-        return allCopies is null
-            ? removal
-            : removal.Writing(ErasedPhotos.EraseStatements(allCopies.Photo, allCopies.Ids, context.Now));
+    }
+
+    /// <summary>Erases all copies of the photo, and keeps it from being stored again.</summary>
+    /// <param name="isConfirmed">True if the caller has said that it means all copies.</param>
+    public Decision<PictureEvent> RemoveEverywhere(PictureContext context, CopiesOfPhoto copies, bool isConfirmed)
+    {
+        if (CheckEditor(context.By) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var isSpareCopy = !copies.InUse.IsEmpty && !copies.InUse.Contains(context.Id);
+        if (isSpareCopy && !isConfirmed)
+        {
+            return PictureRefusals.CopyInUse;
+        }
+
+        return Remove(context).Writing(ErasedPhotos.EraseStatements(copies.Photo, copies.Ids, context.Now));
     }
 
     /// <summary>Records that the picture's files were erased with something else.</summary>

@@ -51,7 +51,7 @@ internal sealed class PictureGrain(
         if (stored.Succeeded && await IsErasedEverywhere(upload.Photo, CancellationToken.None))
         {
             // The erasure was committed between the check and this upload.
-            await Erase(command.Step("erased"), allCopies: null, CancellationToken.None);
+            await EraseThisCopy(command.Step("erased"), CancellationToken.None);
             return PictureRefusals.Erased;
         }
 
@@ -131,20 +131,23 @@ internal sealed class PictureGrain(
         return await AnnounceCaption(Caller.System, cancellation);
     }
 
-    public async Task<Outcome<PictureId>> Remove(Command command, CancellationToken cancellation)
+    public async Task<Outcome<PictureId>> Remove(Command command, bool? everywhere, CancellationToken cancellation)
     {
-        // A restore has deleted the files before it repeats an erasure, so it reaches no other copy.
-        if (await PhotoCopies.FindPhoto(readModel, Id, cancellation) is not { } photo)
+        if (everywhere is false || await PhotoCopies.FindPhoto(readModel, Id, cancellation) is not { } photo)
         {
-            return await Erase(command, allCopies: null, cancellation);
+            return await EraseThisCopy(command, cancellation);
         }
 
         var copies = await PhotoCopies.ListCopies(readModel, photo, cancellation);
-        var outcome = await Erase(command, new CopiesOfPhoto(photo, copies), cancellation);
+        var outcome = await Erase(
+            command,
+            (picture, context) => picture.RemoveEverywhere(context, copies, isConfirmed: everywhere is true),
+            cancellation
+        );
         if (outcome.Succeeded)
         {
             // One at a time, because copies share updates and feeds.
-            foreach (var copy in copies.Remove(Id).Take(MaxCopiesAnnouncedAtOnce))
+            foreach (var copy in copies.Ids.Remove(Id).Take(MaxCopiesAnnouncedAtOnce))
             {
                 await GrainFactory.Picture(copy).DispatchOutbox(CancellationToken.None);
             }
@@ -156,7 +159,7 @@ internal sealed class PictureGrain(
     public async Task<Outcome<PictureId>> RemoveUnused(Command command, CancellationToken cancellation)
     {
         var uses = await PictureUses.ListUses(readModel, Id, cancellation);
-        return uses.IsEmpty ? await Erase(command, allCopies: null, cancellation) : Id;
+        return uses.IsEmpty ? await EraseThisCopy(command, cancellation) : Id;
     }
 
     public async Task<Outcome<PictureView>> Get(CancellationToken cancellation)
@@ -220,14 +223,17 @@ internal sealed class PictureGrain(
         return isOvertaken ? await ViewForRepeatedUpload(command.By, cancellation) : stored;
     }
 
+    private Task<Outcome<PictureId>> EraseThisCopy(Command command, CancellationToken cancellation) =>
+        Erase(command, (picture, context) => picture.Remove(context), cancellation);
+
     private async Task<Outcome<PictureId>> Erase(
         Command command,
-        CopiesOfPhoto? allCopies,
+        Func<Picture, PictureContext, Decision<PictureEvent>> decide,
         CancellationToken cancellation
     )
     {
         var context = await LoadContext(command.By, isRemoved: true, cancellation);
-        var outcome = await Execute(command, picture => picture.Remove(context, allCopies), _ => Id, cancellation);
+        var outcome = await Execute(command, picture => decide(picture, context), _ => Id, cancellation);
         if (outcome.Succeeded)
         {
             await DispatchOutbox(CancellationToken.None);

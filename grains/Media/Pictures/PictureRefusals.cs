@@ -11,6 +11,9 @@ internal static class PictureRefusals
         RefusalKind.Invalid, "picture.owner_not_a_centre", "Give a centre in `owner`, or a member of a network with `membersPublish`.");
     public static Refusal Erased { get; } = new(
         RefusalKind.Gone, "picture.erased", "The picture with this `externalId`, or the same photo, was erased and stays erased. Go on without it.");
+    public static Refusal CopyInUse { get; } = new(
+        RefusalKind.Conflict, "picture.copy_in_use",
+        "Nothing uses this picture, but the items in `errors` use a copy of it. Send `everywhere=true` to erase the photo there too, or `everywhere=false` to delete only this picture.");
     public static Refusal NoSuchLogo { get; } = new(
         RefusalKind.Invalid, "picture.no_such_logo", "`logo` is no picture of your organisation. Upload it with `POST /v1/pictures`.");
     public static Refusal Exists { get; } = new(

@@ -35,7 +35,7 @@ public class EncryptingEarlierPictures
         {
             await Serves(upgraded, data.OperatorKey, files);
             using var client = upgraded.CreateClient(data.OperatorKey);
-            using var deleted = await client.DeleteAsync($"/v1/pictures/{erased.Picture}");
+            using var deleted = await client.DeleteAsync($"/v1/pictures/{erased.Picture}?everywhere=true");
             Assert.Equal(HttpStatusCode.NoContent, deleted.StatusCode);
             Assert.Equal(0, await upgraded.Stop());
         }

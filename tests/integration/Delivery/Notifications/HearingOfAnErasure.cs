@@ -111,7 +111,7 @@ public sealed class HearingOfAnErasure(RunningGateway gateway) : IClassFixture<R
         var grains = gateway.Services.GetRequiredService<IGrainFactory>();
         Command command = new(Caller.System, $"erased-again/{_photo}", "");
 
-        await grains.Picture(new PictureId(_photo)).Remove(command, default).Succeeds();
+        await grains.Picture(new PictureId(_photo)).Remove(command, everywhere: null, default).Succeeds();
 
         Assert.Empty(await ReadTasks());
     }

@@ -72,6 +72,56 @@ public class ErasingCopiesOfAPhoto(RunningGateway gateway)
             Assert.Equal(other, resent.Text("picture"));
         });
 
+    [Theory, OnDatabases]
+    public Task deleting_a_spare_upload_names_the_items_until_the_request_says_how_far_it_reaches(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
+        {
+            var key = host.Operator;
+            var centre = await host.CreateCentre();
+            var shown = await key.UploadPhoto(centre, _photo);
+            var replaced = await key.UploadPhoto(centre, _photo);
+            var post = await Publish(key, centre, "Vårtur", new { id = shown });
+            var former = await Publish(key, centre, "Skitur", new { id = replaced });
+            await key.Patch(former, new { picture = "" }, IfMatch.Any).IsStatus(200);
+            var spare = $"/v1/pictures/{replaced}";
+            var repeated = ("Idempotency-Key", "rydding");
+
+            var refused = await key.Delete(spare, repeated).IsProblem(409, "picture.copy_in_use");
+
+            var error = Assert.Single(refused.Json.GetProperty("errors").GetProperty("everywhere").EnumerateArray());
+            Assert.Contains(post.Split('/')[^1], error.GetString(), StringComparison.Ordinal);
+            await key.Delete($"{spare}?everywhere=maybe").IsProblem(400, "query.invalid");
+            await key.Delete($"{spare}?everywhere=false", repeated).IsStatus(204);
+            await key.Delete($"{spare}?everywhere=false", repeated).IsStatus(204);
+            await key.Delete($"{spare}?everywhere=true", repeated).IsProblem(422, "idempotency.mismatch");
+            await key.Get(spare).IsStatus(404);
+            await host.Public.Get($"/pictures/{shown}-480.jpg").IsStatus(200);
+
+            var again = await key.UploadPhoto(centre, _photo);
+            await key.Delete($"/v1/pictures/{again}?everywhere=true").IsStatus(204);
+            await host.Public.Get($"/pictures/{shown}-480.jpg").IsStatus(404);
+        });
+
+    [Fact]
+    public async Task the_desk_asks_again_if_a_copy_came_into_use_after_the_question()
+    {
+        var centre = await gateway.CreateCentre();
+        var spare = await Program.UploadPhoto(centre, _photo);
+        var shown = await Program.UploadPhoto(centre, _photo);
+        using var staff = await Visitor.SignInAt(gateway, centre);
+        await staff.Open($"/desk/{centre}/saker/bilder/{spare}");
+        await Publish(Program, centre, "Vårtur", new { id = shown });
+
+        await staff.Press("Slett for godt");
+
+        Assert.Matches("(?s)Ikke slettet ennå.*Sak: Vårtur", staff.Text);
+        await gateway.Public.Get($"/pictures/{shown}-480.jpg").IsStatus(200);
+
+        await staff.Press("Slett for godt");
+
+        await gateway.Public.Get($"/pictures/{shown}-480.jpg").IsStatus(404);
+    }
+
     [Fact]
     public async Task a_programs_later_items_arrive_without_the_photo()
     {

@@ -32,7 +32,7 @@ public class KeepingAPhotoErased
         await using (var silo = await SiloHost.Start(database))
         {
             await Store(silo, first).Succeeds();
-            await silo.Grains.Picture(first).Remove(By("erase"), default).Succeeds();
+            await silo.Grains.Picture(first).Remove(By("erase"), everywhere: true, default).Succeeds();
             await silo.Get<ErasureLog>().WriteMissingEntries(default);
         }
 

@@ -52,7 +52,7 @@ public class RememberingWhatShowsAPicture
         await silo.Get<ReadModelRebuild>().Rebuild(none);
 
         Assert.Equal(PictureAudience.Staff, await Audience());
-        await there.Remove(By("remove"), none).Succeeds();
+        await there.Remove(By("remove"), everywhere: null, none).Succeeds();
         Assert.Equal(PictureAudience.Nobody, await Audience());
         Assert.Equal("picture.removed", await LastChange(silo)); // those who saw it may have a copy
     }

@@ -55,7 +55,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
             TextHitKind.RemovedUpdate => EraseRemovedUpdate(new(hit.Item)),
             TextHitKind.InvitationAnswer => EraseAnswers(new(hit.Item)),
             TextHitKind.Recommendation => CorrectRecommendations(new(hit.Item)),
-            TextHitKind.Picture => grains.Picture(new(hit.Item)).Remove(By, default).Succeeds(),
+            TextHitKind.Picture => grains.Picture(new(hit.Item)).Remove(By, everywhere: true, default).Succeeds(),
             TextHitKind.Page => CorrectPage(new(hit.Item)),
             TextHitKind.Activity or TextHitKind.ActivityMessage => CorrectActivity(new(hit.Item)),
             TextHitKind.Announcement when ActivityId.TryFrom(hit.Item, out var activity) => CorrectActivity(activity),

@@ -73,7 +73,8 @@ public class ConnectingAWebsite(Sandbox sandbox)
 
         key = await KeyFrom("Bytt nøkkel");
         NetworkClient client = new(Server.AbsoluteUri, key);
-        await client.Uploads.ErasePictureAsync((await client.ExternalUpdates.GetAsync(owner, "2")).Picture!);
+        var second = await client.ExternalUpdates.GetAsync(owner, "2");
+        await client.Uploads.ErasePictureAsync(second.Picture!, everywhere: true);
         await leader.Open($"/desk/{owner}/saker/{(await client.ExternalUpdates.GetAsync(owner, "3")).Id}/fjern");
         await leader.Press("Trekk saken tilbake", ("grunn", "Etter ønske"));
         Post[] bad = [PostOf(5) with { Title = "" }, PostOf(6) with { Image = new("logo.svg", "", [.. "<svg/>"u8]) }];

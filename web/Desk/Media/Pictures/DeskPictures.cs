@@ -15,6 +15,9 @@ public sealed record PhotoToErase(ShownPicture Picture, ImmutableArray<PhotoUse>
 /// <summary>Shows staff their pictures, also those that are not public, and uploads and erases single ones.</summary>
 internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, PictureUploads uploads) : IDeskSection
 {
+    /// <summary>The hidden field which says that the page has shown items that use the photo.</summary>
+    public const string Everywhere = "overalt";
+
     public ImmutableArray<DeskPage> Pages =>
         [
             new("deskPicture", "GET", DeskLinks.Routes.Pictures + "/{id}-{bredde}.jpg", Role.Reader, ServePicture),
@@ -65,7 +68,8 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
             return request.RedirectToSectionList();
         }
 
-        var erased = await grains.Picture(picture.Picture.Id).Remove(request.CreateCommand(), cancellation);
+        bool? everywhere = request.ReadTextOrNull(Everywhere) is null ? null : true;
+        var erased = await grains.Picture(picture.Picture.Id).Remove(request.CreateCommand(), everywhere, cancellation);
         return erased.Succeeded
             ? DeskResponse.Redirect(request.Context.Links.Updates, SharedMessages.PictureErased)
             : await renderer.RenderDeskPage<ErasePicturePage>(request.Context.WithError(erased.Refusal), picture);
