@@ -55,7 +55,7 @@ internal static class OverlapApiRules
             """
         );
 
-    public static ApiRule PersonalDataInReasons =>
+    public static ApiRule PublicReasons =>
         new(
             [
                 ActivityOperations.ChangeActivity,
@@ -71,9 +71,9 @@ internal static class OverlapApiRules
                 ClosingOperations.CloseDays,
             ],
             """
-            **Personal data.** Everybody can read a `reason`. One that
-            [may name somebody's illness or identity number](/docs/manual/api/conventions#personal-data-in-reasons) is
-            replaced by a general sentence, and the change still applies.
+            **Reasons.** A new `reason` is [public](/docs/manual/api/conventions#public-reasons) only with
+            `reasonIsPublic: true`. Otherwise everybody reads a general sentence, and the change still applies. A stored
+            reason that you send back without the flag stays.
             """
         );
 

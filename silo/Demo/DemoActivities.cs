@@ -106,7 +106,10 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
                 Ends: null,
                 Unanswered.Keep,
                 why
-            );
+            )
+            {
+                ReasonIsPublic = true,
+            };
             DemoSteps.ThrowIfRefused(
                 await grain.ChangeFormatScheduleOrCancel(
                     DemoSteps.CommandFor("reshape", activity.Id),

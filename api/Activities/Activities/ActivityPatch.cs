@@ -83,11 +83,13 @@ internal sealed partial record ActivityPatch : IMergePatch
     public ActivityFormat? Format { get; init; }
 
     /// <summary>
-    /// Why the times, format, place or days change. Everybody can read it. New times or a new format need it if
-    /// participants are notified.
+    /// Why the times, format, place or days change. New times or a new format need it if participants are notified.
     /// </summary>
     [StringLength(ScheduleChangeLimits.Reason, MinimumLength = 1)]
     public string? Reason { get; init; }
+
+    /// <summary>True to publish <c>reason</c>. Otherwise people read a general sentence instead of a new one.</summary>
+    public bool? ReasonIsPublic { get; init; }
 
     /// <summary>The new start. Without <c>ends</c>, an activity that is no course keeps its duration.</summary>
     [TimeInNorway]
@@ -161,7 +163,7 @@ internal sealed partial record ActivityPatch : IMergePatch
     /// </summary>
     public bool? PlaceCorrection { get; init; }
 
-    public ActivityEdit ToEdit() => new(ToChange(), Format, Reason ?? "");
+    public ActivityEdit ToEdit() => new(ToChange(), Format, Reason ?? "") { ReasonIsPublic = ReasonIsPublic };
 
     private ActivityChange ToChange() =>
         new(

@@ -444,9 +444,12 @@ internal sealed record ShapeRequest
     /// <summary>What happens to registrants who have to choose and do not.</summary>
     public Unanswered Unanswered { get; init; } = Unanswered.Keep;
 
-    /// <summary>The reason, shown to everybody.</summary>
+    /// <summary>Why it changes.</summary>
     [StringLength(ScheduleChangeLimits.Reason, MinimumLength = 1)]
     public required string Reason { get; init; }
+
+    /// <summary>True to publish <c>reason</c>. Otherwise people read a general sentence instead of a new one.</summary>
+    public bool? ReasonIsPublic { get; init; }
 
     /// <summary>The new place. An empty string removes it.</summary>
     [StringLength(ActivityProfileLimits.Place)]
@@ -484,6 +487,7 @@ internal sealed record ShapeRequest
             Reason
         )
         {
+            ReasonIsPublic = ReasonIsPublic,
             KeepsFormat = To is null,
             Place = Place,
             Location = Location?.ToLocation(),

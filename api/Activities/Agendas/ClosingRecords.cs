@@ -41,9 +41,12 @@ internal sealed record CloseDaysRequest
     /// <summary>What becomes of shorter exceptions among these days.</summary>
     public Overlap Overlap { get; init; }
 
-    /// <summary>What the public and the participants read. Required if an activity is cancelled.</summary>
+    /// <summary>Why the centre closes. Required if an activity is cancelled.</summary>
     [StringLength(WeeklyExceptionLimits.Reason)]
     public string? Reason { get; init; }
+
+    /// <summary>True to publish <c>reason</c>. Otherwise people read a general sentence instead of a new one.</summary>
+    public bool? ReasonIsPublic { get; init; }
 
     /// <summary>The offerings and activities that are cancelled or go ahead.</summary>
     [MaxLength(200)]
@@ -58,7 +61,10 @@ internal sealed record CloseDaysRequest
             OnClosedDays: OnClosedDays
         );
         var reason = string.IsNullOrWhiteSpace(Reason) ? null : Reason.Trim();
-        return new(new(hours.Date, hours.Last, hours, Overlap), [.. Choices.Select(it => it.ToChoice())], reason);
+        return new(new(hours.Date, hours.Last, hours, Overlap), [.. Choices.Select(it => it.ToChoice())], reason)
+        {
+            ReasonIsPublic = ReasonIsPublic,
+        };
     }
 }
 
@@ -100,7 +106,12 @@ internal sealed record ChosenOccurrenceRecord(
 /// <summary>What has become of a closing or a reopening.</summary>
 /// <param name="Finished">False if a fault has interrupted it. The server then finishes it by itself.</param>
 /// <param name="Occurrences">The dates of the chosen items, as they are now. Empty until it is finished.</param>
-internal sealed record ClosedDaysResponse(bool Finished, ImmutableArray<ChosenOccurrenceRecord> Occurrences)
+/// <param name="Reason">What the public and the participants read about a closing.</param>
+internal sealed record ClosedDaysResponse(
+    bool Finished,
+    ImmutableArray<ChosenOccurrenceRecord> Occurrences,
+    string? Reason
+)
 {
     public static ClosedDaysResponse From(ClosingResult result)
     {
@@ -108,6 +119,6 @@ internal sealed record ClosedDaysResponse(bool Finished, ImmutableArray<ChosenOc
             from entry in result.Chosen
             let it = entry.Occurrence
             select new ChosenOccurrenceRecord(it.Offering?.Id, it.Activity?.Id, it.Starts, it.State);
-        return new(result.IsFinished, [.. occurrences]);
+        return new(result.IsFinished, [.. occurrences], result.Reason);
     }
 }

@@ -231,10 +231,13 @@ internal sealed record OfferingDateChange
     public ImmutableArray<TimeOfDayRecord>? Times { get; init; }
 
     /// <summary>
-    /// What people read about it. Without <c>times</c> and <c>despiteClosing</c>, it cancels the date.
+    /// Why the date differs. Without <c>times</c> and <c>despiteClosing</c>, it cancels the date.
     /// </summary>
     [StringLength(WeeklyExceptionLimits.Reason, MinimumLength = 1)]
     public string? Reason { get; init; }
+
+    /// <summary>True to publish <c>reason</c>. Otherwise people read a general sentence instead of a new one.</summary>
+    public bool? ReasonIsPublic { get; init; }
 
     /// <summary>
     /// True if it goes on although its centre is closed on this day. Without <c>times</c>, it is then at its usual
@@ -269,7 +272,10 @@ internal sealed record OfferingDateChange
         }
 
         ImmutableArray<TimeOfDay> times = [.. (Times ?? []).Select(it => it.ToTime())];
-        return new(day, Until: null, times, AsUsual: goesOn && times.IsEmpty, Reason, goesOn);
+        return new(day, Until: null, times, AsUsual: goesOn && times.IsEmpty, Reason, goesOn)
+        {
+            ReasonIsPublic = ReasonIsPublic,
+        };
     }
 }
 

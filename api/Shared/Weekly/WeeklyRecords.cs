@@ -202,9 +202,15 @@ internal sealed record WeeklyExceptionRecord
     /// <summary>True to confirm that these days are as in other weeks.</summary>
     public bool AsUsual { get; init; }
 
-    /// <summary>What people read about it.</summary>
+    /// <summary>Why these days differ. A response has what people read.</summary>
     [StringLength(WeeklyExceptionLimits.Reason)]
     public string? Reason { get; init; }
+
+    /// <summary>
+    /// Only in requests: true to publish <c>reason</c>. Otherwise people read a general sentence instead of a new one.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? ReasonIsPublic { get; init; }
 
     /// <summary>
     /// Whether <c>times</c> also apply to days that have none in other weeks, and to public holidays. Without it, they
@@ -228,7 +234,10 @@ internal sealed record WeeklyExceptionRecord
             Reason,
             DespiteClosing,
             OnClosedDays
-        );
+        )
+        {
+            ReasonIsPublic = ReasonIsPublic,
+        };
 
     public static WeeklyExceptionRecord From(WeeklyException exception) =>
         new()

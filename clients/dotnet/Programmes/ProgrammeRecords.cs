@@ -42,7 +42,13 @@ public sealed record WeeklyTime(IReadOnlyList<string> Days, string Starts, strin
 }
 
 /// <summary>A date with other times. Without any, it is cancelled.</summary>
-public sealed record ChangedDate(DateOnly Date, IReadOnlyList<TimeOfDay> Times, string? Reason = null) : ApiObject;
+/// <param name="ReasonIsPublic">True to publish the reason. Otherwise people read a general sentence.</param>
+public sealed record ChangedDate(
+    DateOnly Date,
+    IReadOnlyList<TimeOfDay> Times,
+    string? Reason = null,
+    bool? ReasonIsPublic = null
+) : ApiObject;
 
 public sealed record TimeOfDay(string Starts, string Ends) : ApiObject;
 
@@ -78,8 +84,11 @@ public sealed record ExternalActivity(string Title) : ApiObject
     /// <summary>True to announce it in the news when it is published.</summary>
     public bool? Announce { get; init; }
 
-    /// <summary>The public reason for a move.</summary>
+    /// <summary>The reason for a move.</summary>
     public string? Reason { get; init; }
+
+    /// <summary>True to publish the reason. Otherwise people read a general sentence.</summary>
+    public bool? ReasonIsPublic { get; init; }
 
     /// <summary>The id of an existing activity, which gets yours.</summary>
     public string? Adopt { get; init; }
@@ -91,13 +100,15 @@ public sealed record ActivitySession(string Title, DateTimeOffset Starts, DateTi
 /// <param name="Result"><c>created</c>, <c>changed</c> or <c>unchanged</c>.</param>
 /// <param name="Waiting">The parts that you have changed, and that cannot change on the server.</param>
 /// <param name="Off">True if it has ended, or is paused, postponed or cancelled.</param>
+/// <param name="GeneralReason">The sentence that replaces each reason of yours that is not public.</param>
 public sealed record SentItem(
     string ExternalId,
     string Id,
     string Result,
     IReadOnlyList<string> Changed,
     IReadOnlyList<string> Waiting,
-    bool Off
+    bool Off,
+    string? GeneralReason
 ) : ApiObject;
 
 public sealed record SentItemSummary(string ExternalId, string Id, bool Off) : ApiObject;

@@ -247,7 +247,14 @@ export interface ExternalOffering {
   from?: string;
   until?: string;
   /** All the coming dates that you have moved, or cancelled with empty `times`. */
-  exceptions?: { date: string; until?: string; times: { starts: string; ends: string }[]; reason?: string }[];
+  exceptions?: {
+    date: string;
+    until?: string;
+    times: { starts: string; ends: string }[];
+    reason?: string;
+    /** True to publish the reason. Otherwise people read a general sentence. */
+    reasonIsPublic?: boolean;
+  }[];
   holidays?: "closed" | "open";
   town?: string;
   venue?: string;
@@ -319,8 +326,10 @@ export interface ExternalActivity {
   publish?: boolean;
   /** True to announce it in the news when it is published. */
   announce?: boolean;
-  /** The public reason for a move. */
+  /** The reason for a move. */
   reason?: string;
+  /** True to publish the reason. Otherwise people read a general sentence. */
+  reasonIsPublic?: boolean;
   /** The id of an existing activity, which gets yours. */
   adopt?: string;
 }
@@ -337,6 +346,8 @@ export interface SentItem extends SentItemSummary {
   changed: string[];
   /** The parts that you have changed, and that cannot change on the server. */
   waiting: string[];
+  /** The sentence that replaces each reason of yours that is not public. */
+  generalReason: string | null;
 }
 
 export interface UploadedPicture {

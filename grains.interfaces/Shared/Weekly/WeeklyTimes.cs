@@ -119,6 +119,13 @@ public sealed partial record WeeklyException(
     [Id(0)]
     public ImmutableArray<TimeOfDay>? Cancelled { get; init; }
 
+    /// <summary>
+    /// In a command: whether people may read <see cref="Reason"/>, or get a general sentence. Null keeps a stored
+    /// reason, and publishes no new one. It is not stored.
+    /// </summary>
+    [Id(1), JsonIgnore]
+    public bool? ReasonIsPublic { get; init; }
+
     /// <summary>True if its times also apply to days that have none in other weeks.</summary>
     [JsonIgnore]
     public bool OpensClosedDays => OnClosedDays ?? Last == Date;

@@ -40,7 +40,7 @@ internal sealed partial class OfferingGrain(
         var stored = await LoadVisibleFacts(command.By, cancellation);
         return await SaveFacts(
             command,
-            new SentFacts(owner, facts, stored),
+            new SentFacts(owner, ChooseReasons(facts, stored), stored),
             (it, prepared) => it.Create(command.By, owner, prepared, publish, Now),
             cancellation
         );
@@ -54,7 +54,7 @@ internal sealed partial class OfferingGrain(
     )
     {
         var stored = await LoadVisibleFacts(command.By, cancellation);
-        var sent = Committed.ToSentFacts(facts, stored, options);
+        var sent = Committed.ToSentFacts(ChooseReasons(facts, stored), stored, options);
         return sent.Succeeded
             ? await SaveFacts(
                 command,
@@ -139,7 +139,7 @@ internal sealed partial class OfferingGrain(
     ) =>
         ChangeStoredFacts(
             command,
-            facts => facts.WithDateChanged(date),
+            facts => facts.WithDateChanged(PublicReasons.Choose(date, facts.Times)),
             (it, prepared) => it.ChangeSingleDate(command.By, prepared, Now),
             cancellation
         );
@@ -301,6 +301,12 @@ internal sealed partial class OfferingGrain(
         return base.Execute(command, it => it.RemoveOldExceptions(today), cancellation);
     }
 
+    private static OfferingFacts ChooseReasons(OfferingFacts sent, OfferingFacts? stored)
+    {
+        var exceptions = PublicReasons.Choose(sent.Times.Exceptions, stored?.Times);
+        return sent with { Times = sent.Times with { Exceptions = exceptions } };
+    }
+
     /// <summary>Saves facts that follow from the stored ones, which the caller must be able to see.</summary>
     private async Task<Outcome<OfferingView>> ChangeStoredFacts(
         Command command,
@@ -324,10 +330,7 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        var exceptions = ProgramReasons.Screen(command, sent.Facts.Times.Exceptions, sent.StoredFacts?.Times);
-        var times = sent.Facts.Times with { Exceptions = exceptions };
-        var screened = sent with { Facts = sent.Facts with { Times = times } };
-        var prepared = await lookup.PrepareFacts(command.By, screened, cancellation);
+        var prepared = await lookup.PrepareFacts(command.By, sent, cancellation);
         return prepared.Succeeded
             ? await Execute(command, it => decide(it, prepared.Value), cancellation)
             : prepared.Refusal;

@@ -24,25 +24,8 @@ internal sealed class HoursGrain(
     public async Task<Outcome<HoursView>> SaveHours(Command command, CentreHours hours, CancellationToken cancellation)
     {
         var stored = await LoadStoredHours(cancellation);
-        var isCentre = Exists || await lookup.IsCentre(Id, cancellation);
-        if (CentreOpeningHours.CheckOwnerIsCentre(isCentre) is { } ownerRefusal)
-        {
-            return ownerRefusal;
-        }
-
-        var today = Today;
-        var exceptions = ProgramReasons.Screen(command, hours.Week.Exceptions, stored?.Week);
-        hours = hours with { Week = hours.Week with { Exceptions = exceptions } };
-        var complete = CentreOpeningHours.CompleteSentHours(hours, stored, Oslo.DayOf(ClockWatch.NowOrLastTrustedTime));
-        HoursContext context = new(stored)
-        {
-            Today = await lookup.LoadToday(Id, Committed, complete.Week, cancellation),
-        };
-        var contact = await ChangeProfileContact(command, complete, it => Put(it, contactChanges: null), cancellation);
-        return contact?.Refusal ?? await Execute(command, it => Put(it, contact?.Value), LoadView, cancellation);
-
-        Decision<HoursEvent> Put(CentreOpeningHours state, ContactChanged? contactChanges) =>
-            state.Put(command.By, Id, complete, today, context with { ContactChanges = contactChanges });
+        var week = hours.Week with { Exceptions = PublicReasons.Choose(hours.Week.Exceptions, stored?.Week) };
+        return await Save(command, hours with { Week = week }, stored, cancellation);
     }
 
     public async Task<Refusal?> PreviewSaveHours(Caller by, CentreHours hours, CancellationToken cancellation)
@@ -58,9 +41,12 @@ internal sealed class HoursGrain(
         CancellationToken cancellation
     )
     {
-        var hours = await LoadStoredHours(cancellation) ?? new(WeeklyTimes.None, Visits.WalkIn);
-        var week = hours.Week.Add(exception, overlap, Today);
-        return week.Succeeded ? await SaveHours(command, hours with { Week = week.Value }, cancellation) : week.Refusal;
+        var stored = await LoadStoredHours(cancellation);
+        var hours = stored ?? new(WeeklyTimes.None, Visits.WalkIn);
+        var week = hours.Week.Add(PublicReasons.Choose(exception, hours.Week), overlap, Today);
+        return week.Succeeded
+            ? await Save(command, hours with { Week = week.Value }, stored, cancellation)
+            : week.Refusal;
     }
 
     public async Task<Outcome<HoursView>> ReopenDays(
@@ -69,7 +55,7 @@ internal sealed class HoursGrain(
         CancellationToken cancellation
     ) =>
         await LoadStoredHours(cancellation) is { } hours
-            ? await SaveHours(command, hours with { Week = hours.WeekAfter(reopening, Today) }, cancellation)
+            ? await Save(command, hours with { Week = hours.WeekAfter(reopening, Today) }, hours, cancellation)
             : await Get(cancellation);
 
     public async Task<Outcome<CentreView>> ResolveContactConflict(
@@ -127,6 +113,33 @@ internal sealed class HoursGrain(
         var today = Today;
         Command command = new(Caller.System, $"hours:{Id}:tidy@{version}", "", version);
         return Execute(command, it => it.ForgetPastExceptions(today), cancellation);
+    }
+
+    /// <summary>Saves hours whose reasons are all public.</summary>
+    private async Task<Outcome<HoursView>> Save(
+        Command command,
+        CentreHours hours,
+        CentreHours? stored,
+        CancellationToken cancellation
+    )
+    {
+        var isCentre = Exists || await lookup.IsCentre(Id, cancellation);
+        if (CentreOpeningHours.CheckOwnerIsCentre(isCentre) is { } ownerRefusal)
+        {
+            return ownerRefusal;
+        }
+
+        var today = Today;
+        var complete = CentreOpeningHours.CompleteSentHours(hours, stored, Oslo.DayOf(ClockWatch.NowOrLastTrustedTime));
+        HoursContext context = new(stored)
+        {
+            Today = await lookup.LoadToday(Id, Committed, complete.Week, cancellation),
+        };
+        var contact = await ChangeProfileContact(command, complete, it => Put(it, contactChanges: null), cancellation);
+        return contact?.Refusal ?? await Execute(command, it => Put(it, contact?.Value), LoadView, cancellation);
+
+        Decision<HoursEvent> Put(CentreOpeningHours state, ContactChanged? contactChanges) =>
+            state.Put(command.By, Id, complete, today, context with { ContactChanges = contactChanges });
     }
 
     /// <summary>

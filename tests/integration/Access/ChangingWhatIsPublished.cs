@@ -72,13 +72,14 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
                     to = "physical",
                     starts = starts.AddDays(1),
                     reason = "Maling",
+                    reasonIsPublic = true,
                 },
                 IfMatch.Any
             )
             .IsStatus(200);
         await Announces(activity, "Sommerkurs", "21. mai");
         await arranger
-            .Post($"{activity}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any)
+            .Post($"{activity}/shape", ExampleItems.Shape("cancelled", "Sykdom"), IfMatch.Any)
             .IsStatus(200);
         await Announces(activity, "Avlyst: Sommerkurs", "Sykdom");
     }

@@ -60,7 +60,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
         await gateway
             .Operator.Put(
                 $"/v1/offerings/{walk.Text("id")}/dates/{day}",
-                new { reason = "Isen er ikke trygg." },
+                new { reason = "Isen er ikke trygg.", reasonIsPublic = true },
                 IfMatch.Any
             )
             .IsStatus(200);

@@ -243,7 +243,7 @@ public class ShowingDoorsDuringAnOutage
                 ends = "15:30",
             },
         };
-        var exceptions = new[] { new { date = "2026-11-10", reason = "Kurs" } };
+        var exceptions = new[] { ExampleItems.ClosedDay("2026-11-10", "Kurs") };
         var profile = new
         {
             kind = "local",

@@ -37,6 +37,7 @@ internal sealed partial class GoldenStory
             to = "physical",
             starts = "2099-08-04T18:00",
             reason = "Regn",
+            reasonIsPublic = true,
         };
         await SendAs(key, HttpMethod.Post, $"{walk}/shape", nextDay);
         await SendAs(key, HttpMethod.Post, $"{walk}/door-link");

@@ -45,9 +45,10 @@ internal sealed partial class GoldenStory
                 to = "physical",
                 starts = "2099-11-02T18:00",
                 reason = "Snøstorm",
+                reasonIsPublic = true,
             }
         );
-        await Send(HttpMethod.Post, $"{evening}/shape", new { to = "physical", reason = "Uvær" });
+        await Send(HttpMethod.Post, $"{evening}/shape", ExampleItems.Shape("physical", "Uvær"));
         await Send(HttpMethod.Post, $"{evening}/door-link");
         await Send(HttpMethod.Delete, $"{evening}/door-link");
 

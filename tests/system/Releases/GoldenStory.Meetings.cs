@@ -47,7 +47,7 @@ internal sealed partial class GoldenStory
         );
         await Send(HttpMethod.Post, $"{hers}/cancel");
         await Send(HttpMethod.Post, $"{waits}/accept");
-        await Send(HttpMethod.Post, $"{day}/shape", new { to = "digital", reason = "Rommet kom ikke på plass" });
+        await Send(HttpMethod.Post, $"{day}/shape", ExampleItems.Shape("digital", "Rommet kom ikke på plass"));
         await Send(HttpMethod.Post, $"{day}/organisers/sagatun/accept");
 
         var past = await Send(

@@ -35,6 +35,7 @@ internal sealed partial class GoldenStory
                         date = "2099-12-24",
                         until = "2099-12-31",
                         reason = "Stengt i jula",
+                        reasonIsPublic = true,
                     },
                 },
                 visits = "walk-in",
@@ -87,7 +88,7 @@ internal sealed partial class GoldenStory
 
     private async Task RecordClosedDay()
     {
-        var closing = new { date = "2099-10-05", reason = "Personalmøte" };
+        var closing = ExampleItems.ClosedDay("2099-10-05", "Personalmøte");
         await Send(HttpMethod.Post, "/v1/centres/havang/hours/close", closing);
     }
 }

@@ -54,8 +54,8 @@ internal sealed partial class GoldenStory
         await organiser.Press("Angre");
         await organiser.Press("Har fått beskjed");
 
-        await Send(HttpMethod.Post, $"{walk}/shape", new { to = "cancelled", reason = "Uvær" });
-        await Send(HttpMethod.Post, $"{walk}/shape", new { to = "physical", reason = "Været ble fint" });
+        await Send(HttpMethod.Post, $"{walk}/shape", ExampleItems.Shape("cancelled", "Uvær"));
+        await Send(HttpMethod.Post, $"{walk}/shape", ExampleItems.Shape("physical", "Været ble fint"));
     }
 
     /// <summary>It took place yesterday, because nobody can be added after the retention period.</summary>

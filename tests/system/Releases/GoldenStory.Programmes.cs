@@ -64,7 +64,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{seats}/confirm");
         await Send(HttpMethod.Post, $"{seats}/open");
         await RecordCorrectedParticipant(seats);
-        await Send(HttpMethod.Put, $"{dates}/{monday:O}", new { reason = "Glatt" });
+        await Send(HttpMethod.Put, $"{dates}/{monday:O}", new { reason = "Glatt", reasonIsPublic = true });
         await WaitUntil(seats, it => it.GetProperty("state").GetString() == "cancelled");
     }
 

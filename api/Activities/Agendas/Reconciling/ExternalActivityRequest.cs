@@ -113,9 +113,12 @@ internal sealed record ExternalActivityRequest
     /// <summary>True to announce it in the news when it is published. That needs <c>updates.publish</c>.</summary>
     public bool Announce { get; init; }
 
-    /// <summary>The public reason, if this request moves the activity. Default: a general sentence.</summary>
+    /// <summary>The reason, if this request moves the activity. Default: a general sentence.</summary>
     [StringLength(ScheduleChangeLimits.Reason)]
     public string? Reason { get; init; }
+
+    /// <summary>True to publish <c>reason</c>. Otherwise people read a general sentence instead of a new one.</summary>
+    public bool? ReasonIsPublic { get; init; }
 
     /// <summary>The id of an existing activity of the owner, which gets your id. You may keep sending it.</summary>
     public ActivityId? Adopt { get; init; }
@@ -163,5 +166,6 @@ internal sealed record ExternalActivityRequest
             State = Publish == false ? WantedState.Draft : WantedState.Published,
             Announces = Announce,
             Reason = Reason,
+            ReasonIsPublic = ReasonIsPublic,
         };
 }

@@ -9,19 +9,29 @@ namespace NetworkBackend.Api.Agendas.Reconciling;
 /// <param name="Changed">The parts that changed in an existing item.</param>
 /// <param name="Waiting">The parts that you have changed, and that cannot change here.</param>
 /// <param name="Off">True if it has ended, or is paused, postponed or cancelled.</param>
+/// <param name="GeneralReason">The sentence that replaces each <c>reason</c> of yours that is not public.</param>
 internal sealed record ExternalItemResponse(
     string ExternalId,
     string Id,
     ReconcileResult Result,
     ImmutableArray<ProgrammeField> Changed,
     ImmutableArray<ProgrammeField> Waiting,
-    bool Off
+    bool Off,
+    string? GeneralReason
 )
 {
     public static ExternalItemResponse Of(ExternalItemResult sent, string externalId)
     {
         var reconciled = sent.Reconciled;
-        return new(externalId, sent.Id, reconciled.Result, reconciled.Changed, reconciled.Waiting, reconciled.IsOff);
+        return new(
+            externalId,
+            sent.Id,
+            reconciled.Result,
+            reconciled.Changed,
+            reconciled.Waiting,
+            reconciled.IsOff,
+            reconciled.GeneralReason
+        );
     }
 }
 

@@ -13,4 +13,8 @@ public sealed partial record ActivityEdit(ActivityChange Change, ActivityFormat?
     /// </summary>
     [Id(0)]
     public bool IsSentBack { get; init; }
+
+    /// <summary>See <see cref="ScheduleChange.ReasonIsPublic"/>.</summary>
+    [Id(1)]
+    public bool? ReasonIsPublic { get; init; }
 }

@@ -39,7 +39,7 @@ public enum Unanswered
 /// <param name="Starts">The new start time, of a course under way that of its next day; null keeps it.</param>
 /// <param name="Ends">The new end time; null keeps the duration.</param>
 /// <param name="Unanswered">What happens to participants who do not choose.</param>
-/// <param name="Reason">The public reason.</param>
+/// <param name="Reason">Why it changes.</param>
 [GenerateSerializer, Immutable, Alias("shape-change")]
 public sealed partial record ScheduleChange(
     ActivityShape To,
@@ -78,6 +78,13 @@ public sealed partial record ScheduleChange(
     /// </summary>
     [Id(11)]
     public bool KeepsFormat { get; init; }
+
+    /// <summary>
+    /// Whether people may read <see cref="Reason"/>, or get a general sentence. Null keeps the stored reason, and
+    /// publishes no new one.
+    /// </summary>
+    [Id(12)]
+    public bool? ReasonIsPublic { get; init; }
 }
 
 /// <summary>The result of a format or schedule change.</summary>

@@ -41,7 +41,7 @@ public sealed partial record ProgrammeChoice(string Item, bool GoesAhead);
 /// <summary>The request to close the house, or to cancel rows of its programme, or both.</summary>
 /// <param name="Scope">The days, and the hours to save.</param>
 /// <param name="Choices">Without one, a group in the house is cancelled, and an activity says to ring first.</param>
-/// <param name="Reason">The public reason for the hours and the cancellations; null for none.</param>
+/// <param name="Reason">The reason for the hours and the cancellations; null for none.</param>
 /// <param name="BasedOn">The <see cref="ScopedProgramme.Version"/> that the choices answer; null for any.</param>
 [GenerateSerializer, Immutable, Alias("day-closing")]
 public sealed partial record DayClosing(
@@ -49,7 +49,12 @@ public sealed partial record DayClosing(
     ImmutableArray<ProgrammeChoice> Choices,
     string? Reason,
     string? BasedOn = null
-);
+)
+{
+    /// <summary>See <see cref="WeeklyException.ReasonIsPublic"/>.</summary>
+    [Id(0)]
+    public bool? ReasonIsPublic { get; init; }
+}
 
 /// <summary>The request to open the house after all, or to undo cancellations, or both.</summary>
 /// <param name="Scope">The days. It has no planned hours.</param>
@@ -75,4 +80,9 @@ public sealed partial record ScopedProgramme(ImmutableArray<ProgrammeEntry> Entr
 /// <param name="Chosen">The entries of the items with a choice, as they are now. Empty until it is finished.</param>
 /// <param name="Skipped">Why a step was left out, because its item had changed meanwhile; null if none was.</param>
 [GenerateSerializer, Immutable, Alias("closing-result")]
-public sealed partial record ClosingResult(bool IsFinished, ImmutableArray<ProgrammeEntry> Chosen, Refusal? Skipped);
+public sealed partial record ClosingResult(bool IsFinished, ImmutableArray<ProgrammeEntry> Chosen, Refusal? Skipped)
+{
+    /// <summary>What people read about a closing; null for nothing, and for a reopening.</summary>
+    [Id(0)]
+    public string? Reason { get; init; }
+}

@@ -123,6 +123,10 @@ public sealed partial record Reconciled(
     /// <summary>True if the item has ended, or is paused, postponed or cancelled.</summary>
     [Id(0)]
     public bool IsOff { get; init; }
+
+    /// <summary>The sentence that replaces each sent reason that is not public; null if there is no such reason.</summary>
+    [Id(1)]
+    public string? GeneralReason { get; init; }
 }
 
 /// <summary>A field in which an item is not as its sender wants it.</summary>

@@ -89,7 +89,11 @@ public sealed partial record WantedActivity
     [Id(21)]
     public bool Announces { get; init; }
 
-    /// <summary>The public reason for a move or a cancellation; null for a general sentence.</summary>
+    /// <summary>The reason for a move or a cancellation; null for a general sentence.</summary>
     [Id(22)]
     public string? Reason { get; init; }
+
+    /// <summary>See <see cref="ScheduleChange.ReasonIsPublic"/>.</summary>
+    [Id(23)]
+    public bool? ReasonIsPublic { get; init; }
 }

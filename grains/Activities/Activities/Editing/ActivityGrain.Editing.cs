@@ -13,7 +13,8 @@ internal sealed partial class ActivityGrain : IActivityEditing
         CancellationToken cancellation
     )
     {
-        var prepared = await PrepareEdit(command, basedOn, change, change.Shape?.Reason ?? "", cancellation);
+        var reason = await ChooseReason(change.Shape?.Reason ?? "", change.Shape?.ReasonIsPublic, cancellation);
+        var prepared = await PrepareEdit(command, basedOn, change, reason, cancellation);
         if (!prepared.Succeeded)
         {
             return prepared.Refusal;
@@ -48,8 +49,8 @@ internal sealed partial class ActivityGrain : IActivityEditing
     )
     {
         var isEarlierReason = request.IsSentBack && request.Reason == await LoadReasonText(Committed, cancellation);
-        var typedReason = isEarlierReason ? "" : request.Reason;
-        var prepared = await PrepareEdit(command, basedOn, request.Change, typedReason, cancellation);
+        var reason = isEarlierReason ? "" : await ChooseReason(request.Reason, request.ReasonIsPublic, cancellation);
+        var prepared = await PrepareEdit(command, basedOn, request.Change, reason, cancellation);
         if (!prepared.Succeeded)
         {
             return prepared.Refusal;
@@ -75,7 +76,8 @@ internal sealed partial class ActivityGrain : IActivityEditing
         CancellationToken cancellation
     )
     {
-        var reason = ChangeReasons.Prepare(command, change.Reason);
+        var publicReason = await ChooseReason(change.Reason, change.ReasonIsPublic, cancellation);
+        var reason = ChangeReasons.Prepare(publicReason);
         if (!reason.Succeeded)
         {
             return reason.Refusal;
@@ -133,16 +135,27 @@ internal sealed partial class ActivityGrain : IActivityEditing
         });
     }
 
+    private async Task<string> ChooseReason(string typed, bool? isPublic, CancellationToken cancellation)
+    {
+        if (typed.Length == 0)
+        {
+            return typed;
+        }
+
+        var stored = await LoadReasonText(Committed, cancellation);
+        return ChangeReasons.Choose(typed, isPublic, stored, Committed.Facts?.Profile.Language);
+    }
+
     /// <summary>Looks up what an edit names. Its refusals also meet a repeated command.</summary>
     private async Task<Outcome<PreparedEdit>> PrepareEdit(
         Command command,
         long? basedOn,
         ActivityChange change,
-        string typedReason,
+        string publicReason,
         CancellationToken cancellation
     )
     {
-        var reason = ChangeReasons.Prepare(command, typedReason);
+        var reason = ChangeReasons.Prepare(publicReason);
         var picture = change.Fields?.Picture ?? change.Profile?.Picture;
         var offering = change.Fields?.Offering ?? change.Profile?.Offering;
         var refusal = reason.Refusal ?? await CheckPictureAndOffering(command.By, picture, offering, cancellation);

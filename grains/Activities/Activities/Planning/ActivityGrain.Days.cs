@@ -5,7 +5,7 @@ internal sealed partial class ActivityGrain : IActivityDays
 {
     public async Task<Refusal?> CancelOrRestoreDays(Command command, DayChange change, CancellationToken cancellation)
     {
-        var reason = ChangeReasons.Prepare(command, change.Reason);
+        var reason = ChangeReasons.Prepare(change.Reason);
         if (!reason.Succeeded)
         {
             return reason.Refusal;

@@ -12,23 +12,10 @@ internal sealed partial class ActivityGrain : IActivityReconciling
         CancellationToken cancellation
     )
     {
-        var current = await Read(cancellation);
-        ActivityReconciler reconciler = new(current.State, reconciliation, wanted, Clock.Now());
-        if (reconciler.CheckCaller(command.By) is { } refusal)
-        {
-            return refusal;
-        }
-
-        if (!Exists)
-        {
-            var proposal = reconciler.ToNewActivity();
-            return proposal.Succeeded
-                ? await CreateAsWanted(command, reconciliation, wanted, proposal.Value, cancellation)
-                : proposal.Refusal;
-        }
-
-        // A sender that repeats itself costs no query.
-        return reconciler.ResultIfUnchanged() ?? await ChangeAsWanted(command, reconciliation, wanted, cancellation);
+        var typed = wanted.Reason ?? "";
+        var reason = await ChooseReason(typed, wanted.ReasonIsPublic, cancellation);
+        var outcome = await ApplyWanted(command, reconciliation, wanted with { Reason = reason }, cancellation);
+        return outcome.Select(it => it with { GeneralReason = reason == typed ? null : reason });
     }
 
     public async Task<Refusal?> SetPrivate(Command command, bool isPrivate, CancellationToken cancellation)
@@ -59,6 +46,32 @@ internal sealed partial class ActivityGrain : IActivityReconciling
         return reconciler.CheckCaller(by) is { } refusal ? refusal : reconciler.Compare();
     }
 
+    private async Task<Outcome<Reconciled>> ApplyWanted(
+        Command command,
+        Reconciliation reconciliation,
+        WantedActivity wanted,
+        CancellationToken cancellation
+    )
+    {
+        var current = await Read(cancellation);
+        ActivityReconciler reconciler = new(current.State, reconciliation, wanted, Clock.Now());
+        if (reconciler.CheckCaller(command.By) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (!Exists)
+        {
+            var proposal = reconciler.ToNewActivity();
+            return proposal.Succeeded
+                ? await CreateAsWanted(command, reconciliation, wanted, proposal.Value, cancellation)
+                : proposal.Refusal;
+        }
+
+        // A sender that repeats itself costs no query.
+        return reconciler.ResultIfUnchanged() ?? await ChangeAsWanted(command, reconciliation, wanted, cancellation);
+    }
+
     private async Task<Outcome<Reconciled>> CreateAsWanted(
         Command command,
         Reconciliation reconciliation,
@@ -87,7 +100,7 @@ internal sealed partial class ActivityGrain : IActivityReconciling
         var profile = WantedActivityFields.All.ApplyAll(ActivityValues.Of(Committed), wanted).Profile;
         var isExplained = !string.IsNullOrWhiteSpace(wanted.Reason);
         var explanation = isExplained ? wanted.Reason! : ChangeReasons.GeneralIn(profile.Language);
-        var reason = ChangeReasons.Prepare(command, explanation);
+        var reason = ChangeReasons.Prepare(explanation);
         if (!reason.Succeeded)
         {
             return reason.Refusal;

@@ -1,4 +1,5 @@
 using NetworkBackend.Offerings;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
@@ -34,7 +35,7 @@ internal sealed class ClosingPlan(DayClosing closing, ScopedProgramme programme)
     public IEnumerable<ClosingStep> ActivityCancellations =>
         ChosenProgramme
             .DaysByActivity(OpenEntries(goesAhead: false))
-            .Select(it => ClosingStep.CancelActivity(it.Activity.Id, it.Days, closing.Reason ?? ""));
+            .Select(it => ClosingStep.CancelActivity(it.Activity.Id, it.Days, ReasonIn(it.Activity.Profile.Language)));
 
     /// <summary>The closing itself cancels a group in the house, which then returns when the house reopens.</summary>
     public IEnumerable<ClosingStep> GroupCancellations
@@ -88,6 +89,9 @@ internal sealed class ClosingPlan(DayClosing closing, ScopedProgramme programme)
     }
 
     private static OfferingId GroupOf(ProgrammeEntry entry) => entry.Occurrence.Offering!.Id;
+
+    private string ReasonIn(string language) =>
+        closing.Reason == PublicReasons.General ? PublicReasons.GeneralIn(language) : closing.Reason ?? "";
 
     /// <summary>A form that is sent twice, or that agrees with a colleague's, overrules nobody.</summary>
     private bool IsFulfilled(WeeklyTimes? storedHours) =>

@@ -33,7 +33,7 @@ internal sealed class ClosingRun(IGrainFactory grains, OrganisationId organisati
         await Send(plan.LapsedExemptions(await LoadWeek()));
         if (plan.Hours is { } hours)
         {
-            await Send([ClosingStep.SaveHours(organisation, hours, overlap)]);
+            await Send([ClosingStep.SaveHours(organisation, hours with { ReasonIsPublic = true }, overlap)]);
         }
 
         await grains.VenueChangeRelay.RelayPendingChanges(CancellationToken.None);

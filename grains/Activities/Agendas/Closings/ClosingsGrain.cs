@@ -19,15 +19,21 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
 
     private string Stream => this.GetGrainId().ToString();
 
-    public Task<Outcome<ClosingResult>> CloseDays(Command command, DayClosing closing, CancellationToken cancellation)
+    public async Task<Outcome<ClosingResult>> CloseDays(
+        Command command,
+        DayClosing closing,
+        CancellationToken cancellation
+    )
     {
-        if (closing.Reason is { } reason)
-        {
-            closing = closing with { Reason = ProgramReasons.Screen(command, reason) };
-        }
-
+        closing = closing with { Reason = await ChooseReason(closing, cancellation) };
         AcceptedClosing accepted = new(command, closing, Reopening: null);
-        return Execute(accepted, closing.BasedOn, () => CheckClosing(command.By, closing, cancellation), cancellation);
+        var outcome = await Execute(
+            accepted,
+            closing.BasedOn,
+            () => CheckClosing(command.By, closing, cancellation),
+            cancellation
+        );
+        return outcome.Select(it => it with { Reason = closing.Reason });
     }
 
     public Task<Outcome<ClosingResult>> ReopenDays(
@@ -96,6 +102,17 @@ internal sealed partial class ClosingsGrain(ClosingOutbox outbox, TimeProvider c
         }
 
         return new(await TryFinish(accepted), Refusal: null, Position: 0, Replayed: wasAccepted.Value);
+    }
+
+    /// <summary>Chosen once for all steps, so that the outbox never holds a reason that is not public.</summary>
+    private async Task<string?> ChooseReason(DayClosing closing, CancellationToken cancellation)
+    {
+        var hours = await LoadHours(cancellation);
+        WeeklyException days = new(closing.Scope.From, closing.Scope.Until, Times: [], Reason: closing.Reason)
+        {
+            ReasonIsPublic = closing.ReasonIsPublic,
+        };
+        return PublicReasons.Choose(days, hours?.Hours.Week).Reason;
     }
 
     private async Task<Refusal?> CheckClosing(Caller by, DayClosing closing, CancellationToken cancellation)

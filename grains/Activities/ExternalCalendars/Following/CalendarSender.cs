@@ -179,6 +179,7 @@ internal sealed class CalendarSender(IGrainFactory grains, OrganisationId centre
             IsUnlisted = true,
             State = WantedState.Ended,
             Reason = PrivateReason,
+            ReasonIsPublic = true,
         };
         var ended = await Send(link, _unasked with { Ticked = [.. Enum.GetValues<ProgrammeField>()] }, wanted);
         if (!ended.Succeeded || await Get(link) is not { Facts.Title: ErasedTexts.Untitled })

@@ -24,13 +24,16 @@ internal static class WantedItems
         }
 
         var week = reading.Week;
+
+        // A date's title becomes its reason only after staff have ticked it.
+        var dates = week.Exceptions.Select(it => it with { ReasonIsPublic = true }).ToImmutableArray();
         return new()
         {
             Title = texts.Title,
             Place = texts.Place,
             Times = week.Times,
             Period = new(From: null, Until: null),
-            Dates = reading.IsCancelled ? null : week.Exceptions,
+            Dates = reading.IsCancelled ? null : dates,
             Notes = reading.PlaceNotes,
             State = StateOf(reading),
         };

@@ -1,5 +1,6 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
 
@@ -13,23 +14,15 @@ internal sealed partial class OfferingGrain
         CancellationToken cancellation
     )
     {
-        wanted = await ScreenReasons(command, wanted, cancellation);
-        var current = await Read(cancellation);
-        OfferingReconciler reconciler = new(Id, current.State, reconciliation, wanted, Now);
-        if (reconciler.CheckCaller(command.By) is { } refusal)
+        if (wanted.Dates is not { } sent)
         {
-            return refusal;
+            return await ApplyWanted(command, reconciliation, wanted, cancellation);
         }
 
-        if (!Exists)
-        {
-            return await CreateAsWanted(command, reconciliation.Owner, reconciler, cancellation);
-        }
-
-        // A sender that repeats itself costs no query.
-        return reconciler.IsRepetition
-            ? await ApplyPlanWithoutFacts(command, reconciler, ReconciliationPlan.Nothing, cancellation)
-            : await ChangeAsWanted(command, reconciler, cancellation);
+        var dates = await ChooseSendersReasons(command.By, reconciliation.Sender, sent, cancellation);
+        var outcome = await ApplyWanted(command, reconciliation, wanted with { Dates = dates }, cancellation);
+        var keepsReasons = dates.Select(it => it.Reason).SequenceEqual(sent.Select(it => it.Reason));
+        return outcome.Select(it => it with { GeneralReason = keepsReasons ? null : PublicReasons.General });
     }
 
     public async Task<Outcome<ProgrammeComparison>> PreviewReconciliation(
@@ -49,21 +42,42 @@ internal sealed partial class OfferingGrain
     }
 
     /// <summary>Comes before the comparison, which knows a sender's own dates also by their stored reasons.</summary>
-    private async Task<WantedOffering> ScreenReasons(
+    private async Task<ImmutableArray<WeeklyException>> ChooseSendersReasons(
+        Caller by,
+        ProgrammeSender sender,
+        ImmutableArray<WeeklyException> sent,
+        CancellationToken cancellation
+    )
+    {
+        var dates = WantedSchedule.KeepRepeatedReasons(sent, SentProgramme.Of(sender, Committed.Sent));
+        var dependsOnStored = dates.Any(it => it is { Reason: not null, ReasonIsPublic: null });
+        var stored = dependsOnStored ? await LoadVisibleFacts(by, cancellation) : null;
+        return PublicReasons.Choose(dates, stored?.Times);
+    }
+
+    private async Task<Outcome<Reconciled>> ApplyWanted(
         Command command,
+        Reconciliation reconciliation,
         WantedOffering wanted,
         CancellationToken cancellation
     )
     {
-        var dates = wanted.Dates ?? [];
-        var areHarmless = ProgramReasons.Screen(command, dates, stored: null).SequenceEqual(dates);
-        if (areHarmless)
+        var current = await Read(cancellation);
+        OfferingReconciler reconciler = new(Id, current.State, reconciliation, wanted, Now);
+        if (reconciler.CheckCaller(command.By) is { } refusal)
         {
-            return wanted;
+            return refusal;
         }
 
-        var stored = await LoadVisibleFacts(command.By, cancellation);
-        return wanted with { Dates = ProgramReasons.Screen(command, dates, stored?.Times) };
+        if (!Exists)
+        {
+            return await CreateAsWanted(command, reconciliation.Owner, reconciler, cancellation);
+        }
+
+        // A sender that repeats itself costs no query.
+        return reconciler.IsRepetition
+            ? await ApplyPlanWithoutFacts(command, reconciler, ReconciliationPlan.Nothing, cancellation)
+            : await ChangeAsWanted(command, reconciler, cancellation);
     }
 
     private async Task<Outcome<Reconciled>> CreateAsWanted(

@@ -34,6 +34,20 @@ internal sealed class WantedSchedule(WantedOffering wanted, SentProgramme sent, 
 
     private IEnumerable<WeeklyException> ComingDates => (wanted.Dates ?? []).Where(IsComing);
 
+    /// <summary>
+    /// A date that the sender repeats is not written again. It keeps its reason, because another would count as a
+    /// change, and bring back a cancellation that staff have undone.
+    /// </summary>
+    public static ImmutableArray<WeeklyException> KeepRepeatedReasons(
+        ImmutableArray<WeeklyException> dates,
+        SentProgramme earlier
+    )
+    {
+        return [.. dates.Select(it => IsRepeated(it) ? it with { ReasonIsPublic = true } : it)];
+
+        bool IsRepeated(WeeklyException date) => date.ReasonIsPublic is null && earlier.Dates.Contains(KeyOf(date));
+    }
+
     public bool HasChangedDatesExcept(ImmutableArray<WeeklyException> waiting) =>
         wanted.Dates is not null
         && !ComingDates.Except(waiting).Select(KeyOf).ToHashSet().SetEquals(sent.Dates.Where(IsComing));

@@ -138,7 +138,7 @@ internal sealed class MarkedActivities(Authors authors)
 
     private async Task Cancel(string id, string reason)
     {
-        await authors.Send("POST", $"activities/{id}/shape", new { to = "cancelled", reason });
+        await authors.Send("POST", $"activities/{id}/shape", ExampleItems.Shape("cancelled", reason));
         await authors.WaitForAnnouncement(id);
     }
 

@@ -82,7 +82,7 @@ internal sealed class MarkedOrganisations(Authors authors)
     private async Task<Removal[]> Closing()
     {
         await authors.Save("apningstider", "Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
-        var closing = new { date = "2099-06-03", reason = authors.Mark("closing") };
+        var closing = ExampleItems.ClosedDay("2099-06-03", authors.Mark("closing"));
         await authors.Patch($"{CentrePath}/hours", new { exceptions = new[] { closing } });
         return
         [

@@ -15,10 +15,10 @@ public class CorrectingAnActivity(RunningGateway gateway)
     {
         var (path, id) = await Confirmed(inHours: 100);
         await gateway
-            .Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Kari er innlagt" }, IfMatch.Any)
+            .Operator.Post($"{path}/shape", ExampleItems.Shape("cancelled", "Kari er innlagt"), IfMatch.Any)
             .IsStatus(200);
         await gateway
-            .Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any)
+            .Operator.Post($"{path}/shape", ExampleItems.Shape("cancelled", "Sykdom"), IfMatch.Any)
             .IsStatus(200);
         var erased = await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" }).IsStatus(200);
         Assert.Equal(("Sykdom", 1), (erased.Text("reason"), erased.Json.GetProperty("sequence").GetInt32()));

@@ -48,6 +48,7 @@ public class ReschedulingWithAPatch(RunningGateway gateway)
             programme = Programme(7),
             summary = "Vi møtes på nett.",
             reason = Reason,
+            reasonIsPublic = true,
         };
 
         var changed = await Patch(body).IsStatus(200);
@@ -124,7 +125,13 @@ public class ReschedulingWithAPatch(RunningGateway gateway)
     public async Task the_reason_that_is_sent_back_explains_no_new_change()
     {
         await Open(6);
-        var moved = await Patch(new { starts = At(7, 18), reason = Reason }).IsStatus(200);
+        var move = new
+        {
+            starts = At(7, 18),
+            reason = Reason,
+            reasonIsPublic = true,
+        };
+        var moved = await Patch(move).IsStatus(200);
         var body = JsonNode.Parse(moved.Body)!;
         body["format"] = "digital";
 
@@ -140,7 +147,7 @@ public class ReschedulingWithAPatch(RunningGateway gateway)
     {
         await Open(6);
         await gateway
-            .Operator.Post($"{_path}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any)
+            .Operator.Post($"{_path}/shape", ExampleItems.Shape("cancelled", "Sykdom"), IfMatch.Any)
             .IsStatus(200);
 
         await Patch(new { starts = At(7, 18), reason = Reason }).IsProblem(409, "activity.is_halted");

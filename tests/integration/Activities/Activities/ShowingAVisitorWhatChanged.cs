@@ -13,7 +13,7 @@ public class ShowingAVisitorWhatChanged(RunningGateway gateway)
     {
         var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         using var visitor = await gateway.Visit($"/pamelding/{path.Split('/')[^1]}");
-        await editor.Post($"{path}/shape", new { to = state, reason = "Vannskade" }, IfMatch.Any).IsStatus(200);
+        await editor.Post($"{path}/shape", ExampleItems.Shape(state, "Vannskade"), IfMatch.Any).IsStatus(200);
 
         await visitor.Press("Meld meg på", ("navn", "Liv"), ("kontakt", "912 34 567"));
 

@@ -113,7 +113,8 @@ public sealed class ChangingADateWithSeats(RunningGateway gateway) : IAsyncLifet
     [Fact]
     public async Task a_cancelled_date_cancels_the_activity_with_its_reason_until_that_is_undone()
     {
-        await Staff.Put($"{_group}/dates/{Day(1)}", new { reason = "Glatt" }, IfMatch.Any).IsStatus(200);
+        var cancellation = new { reason = "Glatt", reasonIsPublic = true };
+        await Staff.Put($"{_group}/dates/{Day(1)}", cancellation, IfMatch.Any).IsStatus(200);
         var agenda = await gateway.Public.Get($"/v1/agenda?centre={_desk.Centre}&from={Day(1)}&to={Day(1)}");
         Assert.Equal("Glatt", Assert.Single(agenda.Items).GetProperty("reason").GetString());
         Assert.Equal("cancelled", (await Staff.Get(_activity)).Text("state"));

@@ -128,6 +128,7 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
             date = "2099-03-02",
             until = "2099-03-15",
             reason = "Oppussing",
+            reasonIsPublic = true,
         };
         var hours = new { visits = "walk-in", exceptions = new[] { closing } };
         await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*")).IsStatus(201);

@@ -113,6 +113,7 @@ public class LendingAHouse(RunningGateway gateway)
             to = "physical",
             starts = "2099-03-08T19:00",
             reason = $"{Title} flytter",
+            reasonIsPublic = true,
         };
         await gateway.Operator.Post($"/v1/activities/{id}/shape", move, IfMatch.Any).IsStatus(200);
 

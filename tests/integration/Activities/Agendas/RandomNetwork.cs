@@ -70,6 +70,7 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
                 date = Text(first),
                 until = Text(first.AddDays(length - 1)),
                 reason = "Huset pusses opp",
+                reasonIsPublic = true,
             },
             new
             {
@@ -142,7 +143,7 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
 
         // A day without a date cannot be cancelled, and is then left as it is.
         var days = Enumerable.Range(0, Days).OrderBy(_ => random.Next()).Select(monday.AddDays).ToArray();
-        await Change(id, days[0], new { reason = "Sykdom" });
+        await Change(id, days[0], new { reason = "Sykdom", reasonIsPublic = true });
         await Change(id, days[1], new { times = Array.Empty<object>() });
         await Change(id, days[2], new { times = new[] { new { starts = "16:00", ends = "17:00" } } }).IsStatus(200);
         foreach (var day in days[3..6])
@@ -205,7 +206,7 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
             await gateway
                 .Operator.Post(
                     $"{path}/shape",
-                    new { to = One(["cancelled", "postponed"]), reason = "For få" },
+                    ExampleItems.Shape(One(["cancelled", "postponed"]), "For få"),
                     IfMatch.Any
                 )
                 .IsStatus(200);

@@ -2,6 +2,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Tests.Silo;
+using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.Offerings;
 
@@ -44,7 +45,8 @@ public class KnowingTheWeek
         );
         Assert.Equal([17, 16], new[] { occurrences[0], occurrences[^1] }.Select(it => it.Starts.UtcDateTime.Hour));
 
-        await offering.ChangeDate(Next(), new(new(2027, 3, 4), null, [], Reason: "Vinterferie"), none).Succeeds();
+        WeeklyException holiday = new(new(2027, 3, 4), null, [], Reason: "Vinterferie") { ReasonIsPublic = true };
+        await offering.ChangeDate(Next(), holiday, none).Succeeds();
         var after = await Dates(null);
         Assert.Equal((23, "Vinterferie"), (after.Length, Assert.Single(after, it => it.IsCancelled).Reason));
         Assert.Equal(

@@ -47,7 +47,7 @@ public sealed class MovingACancelledWeek(RunningGateway gateway) : IAsyncLifetim
     [Theory, InlineData("form"), InlineData("list"), InlineData("patch"), InlineData("program")]
     public async Task the_cancellation_moves_with_its_reason(string route)
     {
-        await Staff.Put($"{_group}/dates/{Day(8)}", new { reason = "Ferie" }).IsStatus(200);
+        await Staff.Put($"{_group}/dates/{Day(8)}", new { reason = "Ferie", reasonIsPublic = true }).IsStatus(200);
 
         await MoveToThursdays(route);
 
@@ -59,7 +59,7 @@ public sealed class MovingACancelledWeek(RunningGateway gateway) : IAsyncLifetim
     [Fact]
     public async Task a_repeated_move_that_names_the_old_day_keeps_the_week_cancelled()
     {
-        await Staff.Put($"{_group}/dates/{Day(8)}", new { reason = "Ferie" }).IsStatus(200);
+        await Staff.Put($"{_group}/dates/{Day(8)}", new { reason = "Ferie", reasonIsPublic = true }).IsStatus(200);
         var change = new { times = thursdays, exceptions = (await Staff.Get(_group)).Json.GetProperty("exceptions") };
 
         await Staff.Patch(_group, change, IfMatch.Any).IsStatus(200);
@@ -133,7 +133,7 @@ public sealed class MovingACancelledWeek(RunningGateway gateway) : IAsyncLifetim
         );
         var date = await _desk.OpenActivity(seats);
         var registration = await _desk.SignUp(date);
-        await Staff.Put($"{_group}/dates/{Day(8)}", new { reason = "Ferie" }).IsStatus(200);
+        await Staff.Put($"{_group}/dates/{Day(8)}", new { reason = "Ferie", reasonIsPublic = true }).IsStatus(200);
         await CatchUp();
 
         await MoveToThursdays("patch");

@@ -1,161 +1,108 @@
-using System.Globalization;
-using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Offerings;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Weekly;
+using static NetworkBackend.Tests.PersonalData.PublicTextRoutes;
 
 namespace NetworkBackend.Tests.PersonalData;
 
-/// <summary>A program cancels something, and its public reason names who is ill.</summary>
+/// <summary>A program sends a reason again, with or without saying that it is public.</summary>
 [Collection("desk")]
 public sealed class GivingAPersonalReason(RunningGateway gateway) : IAsyncLifetime
 {
     private const string Illness = "Avlyst fordi Pål Håland er innlagt.";
     private const string General = "Ta kontakt hvis du lurer på noe.";
-    private const string Day = "2099-03-04";
 
-    private static readonly string[] week = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
-    private static readonly object[] daily =
-    [
-        new
-        {
-            days = week,
-            starts = "12:00",
-            ends = "14:00",
-        },
-    ];
+    private static readonly Wording unflagged = new(Illness);
+    private static readonly Wording flagged = new(Illness, IsPublic: true);
 
-    private string _centre = "";
-    private Client _program = null!;
+    private PublicTextRoutes _routes = null!;
 
-    private string Hours => $"/v1/centres/{_centre}/hours";
+    private Client Sender => _routes.Program;
 
-    public async Task InitializeAsync()
-    {
-        _centre = await gateway.CreateCentre();
-        _program = await gateway.IssueKeyFor(_centre, "editor");
-        await _program.Put(Hours, new { visits = "walk-in", times = daily }, ("If-None-Match", "*")).IsStatus(201);
-    }
+    public async Task InitializeAsync() => _routes = await Create(gateway);
 
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Theory]
-    [InlineData(Illness, General)]
-    [InlineData("Kari er syk", General)]
-    [InlineData("Pa\u030Al Ha\u030Aland er innlagt.", General)]
-    [InlineData("Gjelder fødselsnummer 15076500565", General)]
-    [InlineData("Avlyst på grunn av sykdom", "Avlyst på grunn av sykdom")]
-    [InlineData("Ring Kari på 912 34 567", "Ring Kari på 912 34 567")]
-    public async Task an_activity_is_cancelled_with_a_reason_that_may_be_public(string reason, string expected)
+    [InlineData(Illness, null, Illness)]
+    [InlineData("Avlyst fordi Pa\u030Al Ha\u030Aland er innlagt. ", null, Illness)]
+    [InlineData(Illness, false, General)]
+    [InlineData("Lokalet er opptatt", null, General)]
+    public async Task an_activity_keeps_only_a_reason_that_is_sent_back(string reason, bool? isPublic, string expected)
     {
-        var activity = $"/v1/activities/{(await SendActivity("18:00", reason: null).IsStatus(201)).Text("id")}";
+        var activity = await _routes.CreateActivity();
+        await Cancel(activity, flagged);
 
-        await _program.Post($"{activity}/shape", new { to = "cancelled", reason }, IfMatch.Any).IsStatus(200);
+        await Cancel(activity, new(reason, isPublic));
 
         var shown = await gateway.Public.Get(activity);
         Assert.Equal(("cancelled", expected), (shown.Text("state"), shown.Text("reason")));
     }
 
-    [Fact]
-    public async Task an_activity_that_moves_gets_the_general_reason_by_either_route()
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task an_activity_has_the_general_sentence_in_its_language(bool isCancelledByClosing)
     {
-        var activity = $"/v1/activities/{(await SendActivity("18:00", reason: null).IsStatus(201)).Text("id")}";
+        var activity = await _routes.CreateActivity(language: "en");
+        var choices = new[] { new { item = activity.Split('/')[^1], goesAhead = false } };
 
-        await SendActivity("17:00", Illness).IsStatus(200);
-        Assert.Equal(General, (await gateway.Public.Get(activity)).Text("reason"));
+        await (isCancelledByClosing ? Close(new { date = Day, choices }, unflagged) : Cancel(activity, unflagged));
 
-        await _program.Patch(activity, new { starts = $"{Day}T16:00", reason = Illness }, IfMatch.Any).IsStatus(200);
-        Assert.Equal(General, (await gateway.Public.Get(activity)).Text("reason"));
+        var shown = await gateway.Public.Get(activity);
+        Assert.Equal("Please get in touch if you have any questions.", shown.Text("reason"));
     }
 
     [Fact]
-    public async Task a_date_of_an_offering_is_cancelled_with_the_general_reason()
+    public async Task a_sender_can_repeat_publish_and_take_back_a_cancellation_whose_reason_was_replaced()
     {
-        var offering = $"/v1/offerings/{(await SendOffering().IsStatus(201)).Text("id")}";
+        var offering = PathOfOffering(await SendCancelledDay(unflagged).IsStatus(201));
 
-        await _program.Put($"{offering}/dates/{Day}", new { reason = Illness }, IfMatch.Any).IsStatus(200);
-
+        var repeated = await SendCancelledDay(unflagged).IsStatus(200);
+        Assert.Equal(("unchanged", General), (repeated.Text("result"), repeated.Text("generalReason")));
         Assert.Equal([General], await ReadReasons(offering));
+
+        await SendCancelledDay(flagged).IsStatus(200);
+        Assert.Equal([Illness], await ReadReasons(offering));
+
+        await _routes.SendOffering(externalId: 1, exceptions: []).IsStatus(200);
+        Assert.Empty(await ReadReasons(offering));
     }
 
+    /// <summary>The first request stores what an earlier release stored without the flag.</summary>
     [Fact]
-    public async Task a_sender_can_repeat_and_take_back_a_cancellation_whose_reason_was_replaced()
+    public async Task a_nightly_request_without_the_flag_keeps_its_reason_and_what_staff_have_undone()
     {
-        var cancelled = new { date = Day, reason = Illness };
-        var offering = $"/v1/offerings/{(await SendOffering(cancelled).IsStatus(201)).Text("id")}";
-        Assert.Equal([General], await ReadReasons(offering));
+        var offering = PathOfOffering(await SendCancelledDay(flagged).IsStatus(201));
 
-        Assert.Equal("unchanged", (await SendOffering(cancelled).IsStatus(200)).Text("result"));
-        await SendOffering().IsStatus(200);
+        Assert.Equal("unchanged", (await SendCancelledDay(unflagged).IsStatus(200)).Text("result"));
+        Assert.Equal([Illness], await ReadReasons(offering));
 
+        await gateway.Operator.Delete($"{offering}/dates/{Day}", IfMatch.Any).IsStatus(200);
+        Assert.Equal("unchanged", (await SendCancelledDay(unflagged).IsStatus(200)).Text("result"));
         Assert.Empty(await ReadReasons(offering));
     }
 
     [Fact]
-    public async Task a_calendars_reason_stays_also_when_a_program_sends_it_back()
+    public async Task a_reason_that_staff_approved_stays_on_its_day_but_does_not_spread_to_another()
     {
-        var id = (await SendOffering().IsStatus(201)).Text("id");
-        var offering = gateway.Services.GetRequiredService<IGrainFactory>().Offering(new OfferingId(id));
-        Caller editor = new(Person: null, new OrganisationId(_centre), Role.Editor, Scopes: [], Key: null);
-        var date = DateOnly.Parse(Day, CultureInfo.InvariantCulture);
-        WeeklyException cancellation = new(date, Until: null, Times: [], Reason: Illness);
-        await offering.ChangeDate(Command.Internal(editor, $"calendar:{id}"), cancellation, CancellationToken.None);
-
-        await SendOffering(new { date = Day, reason = Illness }).IsStatus(200);
-
-        Assert.Equal([Illness], await ReadReasons($"/v1/offerings/{id}"));
-    }
-
-    [Fact]
-    public async Task a_repeated_closing_closes_the_house_with_the_general_reason()
-    {
-        var closing = new { date = Day, reason = Illness };
-
-        await _program.Post($"{Hours}/close", closing).IsStatus(200);
-        await _program.Post($"{Hours}/close", closing).IsStatus(200);
-
-        Assert.Equal([General], await ReadReasons(Hours));
-    }
-
-    [Fact]
-    public async Task opening_hours_keep_a_reason_that_staff_approved_but_not_a_new_one()
-    {
-        using var staff = await Visitor.SignInAt(gateway, _centre);
-        await staff.Open($"/desk/{_centre}/apningstider");
+        using var staff = await Visitor.SignInAt(gateway, _routes.Centre);
+        await staff.Open($"/desk/{_routes.Centre}/apningstider");
         await staff.Press("Stengt", ("dag-fra", Day), ("dag-til", Day), ("grunn", Illness));
         await staff.Press(staff.Page.QuerySelector("button.quiet[name]")!.TextContent.Trim());
-        var stored = (await _program.Get(Hours)).Json.GetProperty("exceptions")[0];
-        object[] exceptions = [stored, new { date = "2099-03-11", reason = "Kari er syk" }];
+        var stored = (await Sender.Get(_routes.Hours)).Json.GetProperty("exceptions")[0];
+        object[] exceptions = [stored, new { date = "2099-03-11", reason = Illness }];
 
-        await _program.Patch(Hours, new { exceptions }, IfMatch.Any).IsStatus(200);
+        await Sender.Patch(_routes.Hours, new { exceptions }, IfMatch.Any).IsStatus(200);
+        var closed = await Close(new { date = Day }, unflagged);
 
-        Assert.Equal([Illness, General], await ReadReasons(Hours));
+        Assert.Equal(Illness, closed.Text("reason"));
+        Assert.Equal([Illness, General], await ReadReasons(_routes.Hours));
     }
 
-    private Task<Reply> SendActivity(string starts, string? reason) =>
-        _program.Put(
-            $"/v1/external-activities/{_centre}/1",
-            new
-            {
-                title = "Spillkveld",
-                place = "Hamar",
-                starts = $"{Day}T{starts}",
-                ends = $"{Day}T20:00",
-                reason = reason ?? "",
-            }
-        );
+    private Task<Reply> Cancel(string activity, Wording wording) =>
+        Sender.Post($"{activity}/shape", WithReason(new { to = "cancelled" }, wording), IfMatch.Any).IsStatus(200);
 
-    private Task<Reply> SendOffering(params object[] exceptions) =>
-        _program.Put(
-            $"/v1/external-offerings/{_centre}/2",
-            new
-            {
-                texts = ExampleItems.InBokmal("Kafé", "Kaffe og prat."),
-                town = "Hamar",
-                times = daily,
-                exceptions,
-            }
-        );
+    private Task<Reply> Close(object closing, Wording wording) =>
+        Sender.Post($"{_routes.Hours}/close", WithReason(closing, wording)).IsStatus(200);
+
+    private Task<Reply> SendCancelledDay(Wording wording) => _routes.SendOffering(externalId: 1, CancelledDay(wording));
 
     private async Task<List<string?>> ReadReasons(string path)
     {

@@ -174,7 +174,7 @@ public class FindingANameInTexts(RunningGateway gateway)
         await Publish(centre, Name);
         var activityPath = $"/v1/activities/{await ActivityWithMinutes(centre)}";
         await gateway.Operator.Post($"{activityPath}/confirm", null, IfMatch.Any).IsStatus(200);
-        var cancellation = new { to = "cancelled", reason = $"{Name} er bortreist" };
+        var cancellation = ExampleItems.Shape("cancelled", $"{Name} er bortreist");
         await gateway.Operator.Post($"{activityPath}/shape", cancellation, IfMatch.Any).IsStatus(200);
         using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Open($"/desk/{centre}/senteret");
@@ -223,7 +223,7 @@ public class FindingANameInTexts(RunningGateway gateway)
         var day = DateOnly.FromDateTime(TestClock.Now.UtcDateTime).AddDays(-5);
         var week = WeeklyTimes.None with
         {
-            Exceptions = [new(day, Until: null, Times: [], Reason: $"{Name} er borte")],
+            Exceptions = [new(day, Until: null, Times: [], Reason: $"{Name} er borte") { ReasonIsPublic = true }],
         };
         var hours = Grains.Hours(new(centre));
         await hours

@@ -103,8 +103,8 @@ internal sealed class NamedItems(RestartedServer server, string owner)
         );
 
         var cancelled = await server.CreateActivity(owner, days: 11);
-        await server.Do("POST", $"{cancelled}/shape", new { to = "cancelled", reason = $"{Name} er syk" });
-        _edits.Add(("POST", $"{cancelled}/shape", new { to = "cancelled", reason = "Sykdom" }));
+        await server.Do("POST", $"{cancelled}/shape", ExampleItems.Shape("cancelled", $"{Name} er syk"));
+        _edits.Add(("POST", $"{cancelled}/shape", ExampleItems.Shape("cancelled", "Sykdom")));
         Addresses.Add(cancelled);
     }
 

@@ -98,6 +98,7 @@ internal sealed partial class RemovableThings
                     {
                         to = "physical",
                         reason = "Kari er syk",
+                        reasonIsPublic = true,
                         days = new[] { new { day = Day(21) } },
                     }
                 )

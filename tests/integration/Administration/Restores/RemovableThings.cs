@@ -237,7 +237,7 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
         ];
 
         Func<Task> Shape(string activity, string to) =>
-            Sends("POST", $"{activity}/shape", new { to, reason = "Kari er syk" });
+            Sends("POST", $"{activity}/shape", ExampleItems.Shape(to, "Kari er syk"));
     }
 
     private async Task<Removable[]> CreateParticipants()
@@ -276,6 +276,7 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
                 date = Day(3),
                 until = Day(5),
                 reason = "Kari er syk",
+                reasonIsPublic = true,
             },
         ];
         return
@@ -290,7 +291,7 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
             new(
                 "date",
                 async () => !await Has(paused, Day(7))(),
-                Sends("PUT", datePath, new { reason = "Kari er syk" }),
+                Sends("PUT", datePath, new { reason = "Kari er syk", reasonIsPublic = true }),
                 Sends("DELETE", datePath)
             ),
             new(

@@ -239,7 +239,10 @@ public class DeliveringMail
             null,
             Unanswered.Keep,
             "Marit er syk"
-        );
+        )
+        {
+            ReasonIsPublic = true,
+        };
         await activity.ChangeFormatScheduleOrCancel(new(by, "move", ""), null, moved, false, none).Succeeds();
         await activity.ChangeFormatScheduleOrCancel(new(by, "cancel", ""), null, cancelled, false, none).Succeeds();
 

@@ -179,7 +179,7 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
         await _fyret.SendAndWaitForMail(it => it.Post($"{activity}/shape", move, IfMatch.Any));
         await _fyret.SendAndWaitForMail(it => it.Patch(activity, new { title = "Ny lov og ny tid" }, IfMatch.Any));
         await _fyret.SendAndWaitForMail(it =>
-            it.Post($"{activity}/shape", new { to = "cancelled", reason = "Gunnvor" }, IfMatch.Any)
+            it.Post($"{activity}/shape", ExampleItems.Shape("cancelled", "Gunnvor"), IfMatch.Any)
         );
         await _varden.SendAndWaitForMail(it => it.Post($"{activity}/organisers/{_varden.Id}/leave", null));
 

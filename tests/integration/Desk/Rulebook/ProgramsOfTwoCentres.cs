@@ -60,6 +60,7 @@ internal sealed class ProgramsOfTwoCentres(string ownerId, Client owner, string 
                 {
                     date = day,
                     reason,
+                    reasonIsPublic = true,
                     choices,
                 }
             )

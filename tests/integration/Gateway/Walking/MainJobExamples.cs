@@ -117,7 +117,12 @@ internal sealed class MainJobExamples(RunningGateway gateway, RecordedExamples e
         var activity = (await Call("proposeActivity", "/v1/activities", seminar)).Header("Location");
         await Call("acceptActivity", $"{activity}/organisers/{invited}/accept", body: null, invited);
         await Call("register", $"{activity}/registrations", new { name = "Kari Nordmann" });
-        var move = new { starts = "2099-09-22T10:00", reason = "Lokalet er opptatt." };
+        var move = new
+        {
+            starts = "2099-09-22T10:00",
+            reason = "Lokalet er opptatt.",
+            reasonIsPublic = true,
+        };
         await Call("reshapeActivity", $"{activity}/shape", move);
     }
 

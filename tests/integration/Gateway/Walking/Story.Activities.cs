@@ -135,6 +135,7 @@ internal sealed partial class Story
             digital = new { capacity = 550 },
             unanswered = "keep",
             reason = "Finansieringen kom ikke på plass",
+            reasonIsPublic = true,
         };
         await Post($"{itemPath}/shape?dryRun=true", shape, tagOf: "*");
         await WalkHeldActivity(two, three);

@@ -54,7 +54,7 @@ internal sealed partial class Story
         );
         await Patch(path, new { price = "20 kroner", tags = new[] { "angst" } }, path);
         await Get("/v1/tags");
-        await Put($"{path}/dates/2027-03-08", new { reason = "Vinterferie" });
+        await Put($"{path}/dates/2027-03-08", new { reason = "Vinterferie", reasonIsPublic = true });
         await Put($"{path}/dates/2025-12-08", new { came = 12 });
         await Delete($"{path}/dates/2027-03-08");
         await Delete($"{path}/dates/2025-12-15/came");

@@ -320,6 +320,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                         date = "2099-12-24",
                         until = "2099-12-31",
                         reason = "Stengt i jula",
+                        reasonIsPublic = true,
                     },
                 },
                 visits = "walk-in",
@@ -335,7 +336,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         var visits = new[] { new { period = FormattableString.Invariant($"{month:yyyy-MM}"), visits = 412 } };
         await Post($"/v1/centres/{_owner}/visits", new { counts = visits });
         await Get($"/v1/centres/{_owner}/visits?year={month.Year}");
-        await Post($"/v1/centres/{_owner}/hours/close", new { date = "2099-11-02", reason = "Vi maler" });
+        await Post($"/v1/centres/{_owner}/hours/close", ExampleItems.ClosedDay("2099-11-02", "Vi maler"));
         await Post($"/v1/centres/{_owner}/hours/reopen", new { date = "2099-11-02" });
         foreach (
             var path in new[]

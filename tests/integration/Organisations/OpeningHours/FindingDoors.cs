@@ -23,7 +23,7 @@ public class FindingDoors
         await silo.Grains.Centre(hamar).SaveProfile(Do("h"), Profile("Sagatun", "Hamar", "62 50 97 55"), none);
         WeeklyTimes week = new(
             [new([DayOfWeek.Monday], new(8, 0), new(15, 30))],
-            [new(new(2026, 3, 9), null, [], Reason: "Planleggingsdag")]
+            [new(new(2026, 3, 9), null, [], Reason: "Planleggingsdag") { ReasonIsPublic = true }]
         );
         await silo
             .Grains.Hours(hamar)

@@ -44,6 +44,7 @@ public class WritingOpeningHours(RunningGateway gateway)
                             date = "2099-12-24",
                             until = "2099-12-31",
                             reason = "Stengt i jula",
+                            reasonIsPublic = true,
                         },
                     },
                 },

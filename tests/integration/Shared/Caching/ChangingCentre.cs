@@ -136,7 +136,7 @@ internal sealed class ChangingCentre(RunningGateway gateway)
     private Task<Reply> CancelDate() =>
         gateway.Operator.Put(
             $"/v1/offerings/{_offering}/dates/{Day(1)}",
-            new { reason = gateway.UniqueName("Sykdom") }
+            new { reason = gateway.UniqueName("Sykdom"), reasonIsPublic = true }
         );
 
     private Task<Reply> CloseDay() => WriteHours(IfMatch.Any);
@@ -176,7 +176,7 @@ internal sealed class ChangingCentre(RunningGateway gateway)
                 ends = "15:00",
             },
         };
-        var exceptions = new[] { new { date = Day(2), reason = gateway.UniqueName("Maling") } };
+        var exceptions = new[] { ExampleItems.ClosedDay(Day(2), gateway.UniqueName("Maling")) };
         var hours = new
         {
             visits = "walk-in",

@@ -304,7 +304,13 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     private WeeklyTimes Week() =>
         WeeklyTimes.None with
         {
-            Exceptions = [markers.Fill(WeeklyExceptionFields.All, new WeeklyException(NextMonth, null, []))],
+            Exceptions =
+            [
+                markers.Fill(
+                    WeeklyExceptionFields.All,
+                    new WeeklyException(NextMonth, null, []) { ReasonIsPublic = true }
+                ),
+            ],
         };
 
     /// <summary>The record as a form with emptied inputs sends it.</summary>

@@ -127,7 +127,10 @@ internal static class Example
             null,
             Unanswered.Keep,
             "Finansieringen kom ikke på plass"
-        );
+        )
+        {
+            ReasonIsPublic = true,
+        };
 
     public static ScheduleChange At(this ScheduleChange change, DateTimeOffset starts, DateTimeOffset? ends = null) =>
         change with

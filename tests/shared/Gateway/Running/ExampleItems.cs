@@ -144,6 +144,24 @@ internal static class ExampleItems
             ),
         };
 
+    /// <summary>The body of <c>POST …/shape</c>, with a public reason.</summary>
+    public static object Shape(string to, string reason) =>
+        new
+        {
+            to,
+            reason,
+            reasonIsPublic = true,
+        };
+
+    /// <summary>The body of <c>POST …/hours/close</c>, or one of <c>exceptions</c>, with a public reason.</summary>
+    public static object ClosedDay(object date, string reason) =>
+        new
+        {
+            date,
+            reason,
+            reasonIsPublic = true,
+        };
+
     /// <summary>The field <c>texts</c> with one text.</summary>
     public static object[] InBokmal(string title, string body) =>
         [

@@ -41,7 +41,12 @@ internal static class EndedOfferingForm
         var typedFacts = storedForm.Form.ApplySubmittedChanges(request);
         var times = storedForm.Facts.Times;
         var exceptions = times.Exceptions.Select(
-            (it, index) => it with { Reason = request.ReadLineOrNull(ReasonFieldName(it, index)) }
+            (it, index) =>
+                it with
+                {
+                    Reason = request.ReadLineOrNull(ReasonFieldName(it, index)),
+                    ReasonIsPublic = true,
+                }
         );
         return storedForm.Form.WithTextsOfVersion(typedFacts) with
         {

@@ -256,6 +256,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             return question;
         }
 
+        var withPublicReason = exception with { ReasonIsPublic = true };
         var done = await (
             answer switch
             {
@@ -267,7 +268,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
                 ),
                 OfferingDateButtons.Undo when isOwn => offering.RestoreDate(request.CreateCommand(), day, cancellation),
                 _ when addsTime => offering.AddTime(request.CreateCommand(), day, time!, cancellation),
-                _ => offering.ChangeDate(request.CreateCommand(), exception, cancellation),
+                _ => offering.ChangeDate(request.CreateCommand(), withPublicReason, cancellation),
             }
         );
         if (!done.Succeeded)

@@ -35,7 +35,10 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
             ChoiceFields.ReadChoices(request),
             request.ReadLineOrNull("grunn"),
             ChoiceFields.ReadVersion(request)
-        );
+        )
+        {
+            ReasonIsPublic = true,
+        };
         var outcome = await grains
             .Closings(request.Organisation)
             .CloseDays(request.CreateCommand(), closing, cancellation);

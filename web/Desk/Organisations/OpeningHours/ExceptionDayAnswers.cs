@@ -84,7 +84,7 @@ internal sealed class ExceptionDayAnswers(
             return question;
         }
 
-        var exception = planned.Added!;
+        var exception = planned.Added! with { ReasonIsPublic = true };
         var saved = await grains
             .Hours(request.Organisation)
             .AddException(request.CreateCommand(), exception, planned.Overlap, cancellation);

@@ -51,7 +51,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
         await PublishCourse();
         if (action is "undo" or "erase")
         {
-            var cancellation = new { to = "cancelled", reason = "Torunn har reist" };
+            var cancellation = ExampleItems.Shape("cancelled", "Torunn har reist");
             await gateway.Operator.Post($"{Api}/shape", cancellation, IfMatch.Any).IsStatus(200);
         }
 

@@ -64,6 +64,7 @@ public sealed class ClosingByAProgram(FailingCommands gateway) : IAsyncLifetime
             date = Today,
             until = $"{_day.Today.AddDays(2):O}",
             reason = "Brann i huset",
+            reasonIsPublic = true,
         };
 
         await gateway.Operator.Post($"{Hours}/close", longer).IsStatus(200);
@@ -152,6 +153,7 @@ public sealed class ClosingByAProgram(FailingCommands gateway) : IAsyncLifetime
             date = Today,
             times = new[] { new { starts = "12:00", ends = "21:00" } },
             reason = "Personalmøte",
+            reasonIsPublic = true,
             choices = new[] { Choice(group, goesAhead: false) },
         };
 
@@ -176,6 +178,7 @@ public sealed class ClosingByAProgram(FailingCommands gateway) : IAsyncLifetime
             {
                 date = Today,
                 reason = "Sykdom",
+                reasonIsPublic = true,
                 choices,
             }
         );

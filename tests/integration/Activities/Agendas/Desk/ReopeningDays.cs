@@ -108,7 +108,7 @@ public sealed class ReopeningDays(FailingCommands gateway) : IAsyncLifetime
         var group = await _day.AddGroup("Kafé", 12);
         await gateway.Operator.Post($"{Hours}/close", new { date = DateOf(7), reason = "Møte" }).IsStatus(200);
         await Staff.Open($"{_day.Home}/apningstider");
-        await gateway.Operator.Post($"{Hours}/close", new { date = DateOf(7), reason = "Gasslekkasje" }).IsStatus(200);
+        await gateway.Operator.Post($"{Hours}/close", ExampleItems.ClosedDay(DateOf(7), "Gasslekkasje")).IsStatus(200);
 
         await Staff.Press("Ta bort");
 
@@ -193,7 +193,12 @@ public sealed class ReopeningDays(FailingCommands gateway) : IAsyncLifetime
         await _day.SetClockTo(hour);
         await _day.OpenList(film);
         await Staff.Press("Kryss av");
-        var move = new { starts = _day.TimeOn(7, 18), reason = "Filmen kom ikke" };
+        var move = new
+        {
+            starts = _day.TimeOn(7, 18),
+            reason = "Filmen kom ikke",
+            reasonIsPublic = true,
+        };
 
         await gateway.Operator.Patch($"/v1/activities/{film}", move, IfMatch.Any).IsStatus(200);
 

@@ -239,7 +239,10 @@ public sealed class SharingTheWeek(FailingCommands gateway) : IAsyncLifetime
 
     private Task<Reply> Cancel(string group, int daysLater) =>
         gateway
-            .Operator.Put($"/v1/offerings/{group}/dates/{_day.Today.AddDays(daysLater):O}", new { reason = "Sykdom" })
+            .Operator.Put(
+                $"/v1/offerings/{group}/dates/{_day.Today.AddDays(daysLater):O}",
+                new { reason = "Sykdom", reasonIsPublic = true }
+            )
             .IsStatus(200);
 
     private async Task<string[]> ReadFeed(string query)

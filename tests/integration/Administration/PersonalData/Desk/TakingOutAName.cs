@@ -71,7 +71,9 @@ public class TakingOutAName(RunningGateway gateway)
     public async Task an_ended_offering_can_be_corrected_and_stays_ended()
     {
         var (centre, resource, page) = await Offering();
-        await gateway.Operator.Put($"{resource}/dates/2098-03-03", new { reason = "Navngitt er syk" }).IsStatus(200);
+        await gateway
+            .Operator.Put($"{resource}/dates/2098-03-03", new { reason = "Navngitt er syk", reasonIsPublic = true })
+            .IsStatus(200);
         await gateway.Operator.Post($"{resource}/end", null).IsStatus(200);
         using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open(page);

@@ -161,7 +161,7 @@ public class FollowingTasks(AgeingSessions gateway)
         var address = gateway.Mailbox("per");
         gateway.MailRecorder.Refused[address] = MailFault.Refused;
         using var mistyped = await gateway.SignUp(activity, "Per", address);
-        await Post($"{activity}/shape", new { to = "cancelled", reason = "Sykdom" });
+        await Post($"{activity}/shape", ExampleItems.Shape("cancelled", "Sykdom"));
         await _follower.Follow(partner, TaskTypes.Reshaped, "Sykdom");
         await _follower.Follow(owner, TaskTypes.Untold, "Liv");
         await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.Start(default);

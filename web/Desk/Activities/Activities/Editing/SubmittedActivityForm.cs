@@ -148,6 +148,7 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
             ChangeReason
         )
         {
+            ReasonIsPublic = true,
             Place = Request.ReadText("sted").Trim(),
             Location = LocationField.Read(Request),
         };
