@@ -53,7 +53,8 @@ internal sealed record KeyBody
 
     /// <summary>
     /// Set it to <c>sign-in-link</c> for a link that signs the person in at the desk: <c>/logg-inn?kode=</c> followed
-    /// by the key. It ends the person's earlier unused link for the same organisation. Omit it for an API key.
+    /// by the key. It ends the person's earlier unused link for the same organisation. An unused link ends when its
+    /// maker's role ends, or the API key with which it was made. Omit it for an API key.
     /// </summary>
     [OneOf("sign-in-link")]
     public string? Purpose { get; init; }

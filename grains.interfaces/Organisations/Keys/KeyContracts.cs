@@ -19,7 +19,7 @@ public enum KeyPurpose
 {
     /// <summary>
     /// A link that signs a person in at the desk, once: <c>/logg-inn?kode=</c> followed by the key. It is valid for up
-    /// to 7 days or until the person gets a newer one, and has no other permissions.
+    /// to 7 days, until the person gets a newer one or its maker's role ends. It has no other permissions.
     /// </summary>
     SignInLink,
 
@@ -67,6 +67,13 @@ public sealed partial record KeyRequest(
     /// </summary>
     [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public KeyMaker? Maker { get; init; }
+
+    /// <summary>
+    /// For a sign-in link and its session: the credential that made the link, which the server sets at issue. Null if
+    /// the server made it, and in links of earlier releases.
+    /// </summary>
+    [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public KeyId? MadeWith { get; init; }
 }
 
 /// <summary>Who has seen the secret of an API key, because they made it or the key with which it was made.</summary>

@@ -12,7 +12,7 @@ internal sealed class KeyDefinition : IAggregateDefinition<ApiKey, KeyEvent>
 
     public ImmutableArray<string> ReadModelTableNames { get; } = ["key_row"];
 
-    public int SnapshotFormatVersion => 6;
+    public int SnapshotFormatVersion => 7;
 
     public ApiKey With(ApiKey state, KeyEvent change) => state.With(change);
 

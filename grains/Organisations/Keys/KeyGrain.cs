@@ -149,7 +149,7 @@ internal sealed class KeyGrain(
     )
     {
         var link = (await Read(cancellation)).State;
-        var role = await LoadPersonRole(link.Request, cancellation);
+        var role = await LoadLinkRole(link.Request, cancellation);
         if (link.Successor != session && link.SignIn(presented, session, role, clock.Now()).Refusal is { } refusal)
         {
             return refusal;
@@ -187,7 +187,7 @@ internal sealed class KeyGrain(
     public async Task<Outcome<SignInLinkTarget>> GetSignInLinkTarget(string presented, CancellationToken cancellation)
     {
         var link = (await Read(cancellation)).State;
-        var role = await LoadPersonRole(link.Request, cancellation);
+        var role = await LoadLinkRole(link.Request, cancellation);
         var found = link.LinkTarget(presented, role, clock.Now());
         if (!found.Succeeded)
         {
@@ -315,7 +315,12 @@ internal sealed class KeyGrain(
             request.Organisation,
             cancellation
         );
-        request = request with { Generation = generation, Maker = KeyMakers.ForNewKey(request, command.By) };
+        request = request with
+        {
+            Generation = generation,
+            Maker = KeyMakers.ForNewKey(request, command.By),
+            MadeWith = request.Purpose == KeyPurpose.SignInLink ? command.By.Key : null,
+        };
         var context = await LoadContext(request, cancellation);
         var hash = ApiKey.HashOf(secret);
         var outcome = await Execute(
@@ -367,6 +372,18 @@ internal sealed class KeyGrain(
         {
             Request = view.Request with { Label = await KeyLabels.ReadLabel(readModel, Id, cancellation) },
         };
+
+    /// <summary>The role of a sign-in link's person, or no role once its maker has lost theirs.</summary>
+    private async ValueTask<Role?> LoadLinkRole(KeyRequest? request, CancellationToken cancellation)
+    {
+        SignInLinkMakers makers = new(GrainFactory, readModel, clock);
+        if (request is { Purpose: KeyPurpose.SignInLink } && !await makers.HaveKeptAccess(Id, request, cancellation))
+        {
+            return Role.None;
+        }
+
+        return await LoadPersonRole(request, cancellation);
+    }
 
     /// <summary>The current role of the key's person; null if the key belongs to no person.</summary>
     private async ValueTask<Role?> LoadPersonRole(KeyRequest? request, CancellationToken cancellation) =>

@@ -37,9 +37,13 @@ internal static class ColleagueWords
             "Kollegaen opnar lenka på sin eigen telefon eller datamaskin, eller skannar koden.",
             "Ask your colleague to open the link on their own phone or computer, or to scan the QR code."];
         public string LinkLasts => words[
-            "Lenken kan brukes én gang, og må brukes innen en uke.",
-            "Lenka kan brukast éin gong, og må brukast innan ei veke.",
-            "The link can be used once and expires after a week."];
+            "Lenken kan brukes én gang, og må brukes innen en uke. Den virker bare så lenge du har rollen din.",
+            "Lenka kan brukast éin gong, og må brukast innan ei veke. Ho verkar berre så lenge du har rolla di.",
+            "The link can be used once and expires after a week. It only works while you keep your own role."];
+        public string TheirLinksEnd => words[
+            "Ubrukte lenker som kollegaen har laget til andre, slutter å virke.",
+            "Ubrukte lenker som kollegaen har laga til andre, sluttar å verke.",
+            "Any unused sign-in links they created for others will stop working."];
         public string EarlierLinksEnd => words[
             "Lenker som dere har gitt kollegaen før, virker ikke lenger.",
             "Lenker som de har gitt kollegaen før, verkar ikkje lenger.",
