@@ -70,7 +70,8 @@ internal sealed partial class RepeatedErasures(
                     Statement.Of($"UPDATE erasure SET due = FALSE WHERE number = {it.SequenceNumber}")
                 ),
             ]);
-            await session.Execute([.. recorded.Select(AddToErasureListStatement)]);
+            var ofItems = recorded.Where(it => it.Kind != Erasure.Unsaved);
+            await session.Execute([.. ofItems.Select(AddToErasureListStatement)]);
             await session.Commit();
             return true;
         });

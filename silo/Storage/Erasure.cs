@@ -1,4 +1,5 @@
 using System.Globalization;
+using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Silo.Storage;
 
@@ -21,6 +22,9 @@ internal sealed record Erasure(long SequenceNumber, string Kind, string Activity
 
     /// <summary>The id that a program has for an offering or an activity.</summary>
     public const string ExternalId = "external";
+
+    /// <summary>A writer's unsaved texts in one form. The writer is the owner, and the form is the id.</summary>
+    public const string Unsaved = UnsavedTextGrain.ErasureKind;
 
     /// <summary>Stands for an empty owner in <c>erased.log</c>.</summary>
     public const string NoOwner = "-";

@@ -107,4 +107,15 @@ public interface IEvaluationGrain : IHasDeadlines
         string reason,
         CancellationToken cancellation
     );
+
+    /// <summary>
+    /// Replaces these full names with <c>[…]</c> in the answers that the results do not show, also while the
+    /// evaluation is open. Nothing says whether any had them. Does nothing unless the caller is an organiser.
+    /// </summary>
+    [Alias("redact-names-in-hidden-answers")]
+    Task RedactNamesInHiddenAnswers(
+        Command command,
+        [Verbatim] ImmutableArray<string> names,
+        CancellationToken cancellation
+    );
 }

@@ -27,8 +27,16 @@ public interface IRequestsGrain : IGrainWithStringKey
 
     /// <summary>
     /// Erases everything about somebody, and ends their role. Returns what is left, because another organisation or an
-    /// operator has to erase it. Safe to repeat.
+    /// operator has to erase it. Includes <see cref="EraseNameInHiddenAnswers"/> for their name. Safe to repeat.
     /// </summary>
-    [Alias("erase")]
+    [Alias("erase"), ResponseTimeout("00:01:00")]
     Task<Outcome<DataSubject>> EraseSubjectData(Command command, DataSubject subject, CancellationToken cancellation);
+
+    /// <summary>
+    /// Removes a full name from the hidden answers of a centre's evaluations, which no search reports. Neither the
+    /// result nor the audit log says whether any had it. Safe to repeat.
+    /// </summary>
+    /// <param name="command">Its id must not be derived from the name, because it is stored.</param>
+    [Alias("erase-name-in-hidden-answers"), ResponseTimeout("00:01:00")]
+    Task<Refusal?> EraseNameInHiddenAnswers(Command command, [Verbatim] string name, CancellationToken cancellation);
 }

@@ -1,6 +1,8 @@
+using NetworkBackend.Activities;
 using NetworkBackend.Consultations;
 using NetworkBackend.Minutes;
 using NetworkBackend.Search;
+using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Requests;
 
@@ -76,6 +78,12 @@ public enum TextHitKind
 
     /// <summary>A coordinator's reason for removing the item from a network.</summary>
     RemovalReason,
+
+    /// <summary>What a participant wrote when signing up. The item is the activity.</summary>
+    SignUp,
+
+    /// <summary>A text that the caller has typed and not saved. The item is the path of its page.</summary>
+    Unsaved,
 }
 
 /// <summary>A text that contains the name, e-mail address or telephone number that was searched for.</summary>
@@ -103,6 +111,14 @@ public sealed partial record TextHit(TextHitKind Kind, string Item, string Title
     /// <summary>The other organisation that has to erase it; null if the caller can.</summary>
     [Id(4)]
     public OrganisationId? OrganisationToAsk { get; init; }
+
+    /// <summary>Which of an activity's sign-ups it is.</summary>
+    [Id(5)]
+    public RegistrationId? Registration { get; init; }
+
+    /// <summary>Which of the caller's unsaved texts it is.</summary>
+    [Id(6)]
+    public TypedForm? UnsavedForm { get; init; }
 }
 
 /// <summary>The texts that a search found.</summary>

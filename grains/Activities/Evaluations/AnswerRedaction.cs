@@ -1,4 +1,6 @@
+using System.Text;
 using System.Text.RegularExpressions;
+using NetworkBackend.Html;
 using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Evaluations;
@@ -13,16 +15,29 @@ internal static class AnswerRedaction
     /// <summary>
     /// The answer with a gap for each occurrence of these words or phrases; refused if it lacks one of them.
     /// </summary>
-    public static Outcome<string> RemovePhrases(string answer, ImmutableArray<string> phrases)
-    {
-        Match[][] found = [.. phrases.Select(it => FindWholeWordMatches(answer, it))];
-        if (found.Length == 0 || found.Any(it => it.Length == 0))
-        {
-            return EvaluationRefusals.NoSuchWords;
-        }
+    public static Outcome<string> RemovePhrases(string answer, ImmutableArray<string> phrases) =>
+        CheckEachPhraseOccurs([answer], phrases) is { } refusal ? refusal : WithoutPhrases(answer, phrases);
 
+    public static Refusal? CheckEachPhraseOccurs(ImmutableArray<string> answers, ImmutableArray<string> phrases)
+    {
+        var lacksOne = phrases.Any(phrase => answers.All(it => FindWholeWordMatches(it, phrase).Length == 0));
+        return phrases.IsEmpty || lacksOne ? EvaluationRefusals.NoSuchWords : null;
+    }
+
+    public static string WithoutPhrases(string answer, ImmutableArray<string> phrases) =>
+        WithGaps(answer, phrases.SelectMany(it => FindWholeWordMatches(answer, it)));
+
+    /// <summary>True for two or more words. A first name alone is too often somebody else's.</summary>
+    public static bool IsFullName(string name) => SplitAtSpaces(name).Count(it => it.Any(char.IsLetter)) > 1;
+
+    /// <summary>The answer with a gap wherever it has one of these full names. Other names are ignored.</summary>
+    public static string WithoutFullNames(string answer, ImmutableArray<string> names) =>
+        WithGaps(answer, names.Where(IsFullName).SelectMany(it => FindNameMatches(answer, it)));
+
+    private static string WithGaps(string answer, IEnumerable<Match> occurrences)
+    {
         var isRemoved = new bool[answer.Length];
-        foreach (var occurrence in found.SelectMany(it => it))
+        foreach (var occurrence in occurrences)
         {
             Array.Fill(isRemoved, true, occurrence.Index, occurrence.Length);
         }
@@ -48,9 +63,32 @@ internal static class AnswerRedaction
             return [];
         }
 
-        var words = phrase.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(Regex.Escape);
-        var pattern = $"(?<!{Letter}){string.Join(@"\s+", words)}(?!{Letter})";
-        var matches = Regex.Matches(answer, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
-        return [.. matches.AsEnumerable()];
+        var words = string.Join(@"\s+", SplitAtSpaces(phrase).Select(Regex.Escape));
+        return FindMatches(answer, $"(?<!{Letter}){words}(?!{Letter})");
     }
+
+    /// <summary>Also "Kari Bergs", but not "Kari Bergen", "Kari Berg-Lie" or "Anne-Kari Berg".</summary>
+    private static Match[] FindNameMatches(string answer, string name)
+    {
+        var parts = SplitAtSpaces(WithoutAccents(name).Replace('-', ' '));
+        var words = string.Join(@"[\s-]+", parts.Select(Regex.Escape));
+        return FindMatches(WithoutAccents(answer), $@"(?<!{Letter}-?){words}s?(?!{Letter}|(?-i:-\p{{Lu}}))");
+    }
+
+    private static Match[] FindMatches(string answer, string pattern) =>
+        [.. Regex.Matches(answer, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant).AsEnumerable()];
+
+    /// <summary>Each character keeps its position. "Å" is a letter of its own.</summary>
+    private static string WithoutAccents(string text)
+    {
+        return string.Concat(text.Select(BaseLetterOf));
+
+        static char BaseLetterOf(char character) =>
+            char.IsLetter(character) && character is not ('å' or 'Å')
+                ? character.ToString().NormalizeLeniently(NormalizationForm.FormD)[0]
+                : character;
+    }
+
+    private static string[] SplitAtSpaces(string text) =>
+        text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 }

@@ -297,6 +297,12 @@ internal sealed record Evaluation
                 HiddenBelow = closed.HiddenBelow ?? HiddenBelow,
                 Version = Version + 1,
             },
+            // The version stays, because callers see no change.
+            EvaluationRedacted { Hidden: { } hidden } redacted => this with
+            {
+                Redacted = Redacted.AddRange(redacted.Hashes),
+                Tallies = Tallies.ToImmutableDictionary(tally => tally.Key, tally => tally.Value.With(hidden)),
+            },
             EvaluationRedacted redacted => this with
             {
                 Redacted = Redacted.AddRange(redacted.Hashes),
@@ -385,6 +391,19 @@ internal sealed record Tally(int Answered, ImmutableArray<int> Counts, Immutable
 
         var texts = Texts.SelectMany(it => erased.Hashes.Contains(it) ? new[] { it, replacement } : [it]);
         return this with { Texts = [.. texts] };
+    }
+
+    /// <summary>Nobody has seen these answers, so the hashes stay sorted. Shown answers keep their order.</summary>
+    public Tally With(ImmutableArray<ShortenedAnswer> hidden)
+    {
+        var replacements = hidden.ToDictionary(it => it.Hash, it => it.Replacement);
+        if (!Texts.Any(replacements.ContainsKey))
+        {
+            return this;
+        }
+
+        var texts = Texts.Select(it => replacements.GetValueOrDefault(it, it));
+        return this with { Texts = [.. texts.Order(StringComparer.Ordinal)] };
     }
 
     /// <summary>The hashes are sorted already, so a binary search finds the position.</summary>

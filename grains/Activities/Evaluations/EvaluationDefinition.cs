@@ -30,6 +30,8 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
             EvaluationCodesMade made => $"created {made.Count} codes for the evaluation of the activity {id}",
             EvaluationAnswered => $"answered the evaluation of the activity {id}",
             EvaluationClosed => $"closed the evaluation of the activity {id}",
+            EvaluationRedacted { Hidden: not null } =>
+                $"erased a name from any hidden answers that had it in the evaluation of the activity {id}",
             EvaluationRedacted { Replacement: not null } =>
                 $"erased words of an answer in the evaluation of the activity {id}",
             EvaluationRedacted => $"erased answers in the evaluation of the activity {id}",
@@ -45,6 +47,7 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
             {
                 Hashes = [],
                 Replacement = redacted.Replacement is null ? null : "",
+                Hidden = redacted.Hidden?.Clear(),
             },
             _ => change,
         };

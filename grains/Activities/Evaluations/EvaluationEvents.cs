@@ -36,8 +36,18 @@ internal sealed record EvaluationClosed(DateTimeOffset Dated, bool IsPublic = fa
 /// <summary>Free-text answers with these hashes were erased.</summary>
 /// <param name="Reason">Why.</param>
 /// <param name="Replacement">The hash of the text that is left, if only some words were erased.</param>
-internal sealed record EvaluationRedacted(ImmutableArray<string> Hashes, string Reason, string? Replacement = null)
-    : EvaluationEvent;
+/// <param name="Hidden">
+/// If a name was taken out of the hidden answers: those that had it, which can be none. Null for other erasures.
+/// </param>
+internal sealed record EvaluationRedacted(
+    ImmutableArray<string> Hashes,
+    string Reason,
+    string? Replacement = null,
+    ImmutableArray<ShortenedAnswer>? Hidden = null
+) : EvaluationEvent;
+
+/// <summary>The hash of an erased answer, and the hash of what is left of it.</summary>
+internal sealed record ShortenedAnswer(string Hash, string Replacement);
 
 /// <summary>An answer to one question.</summary>
 /// <param name="Value">The chosen number; null for a free-text answer.</param>

@@ -133,6 +133,23 @@ internal sealed class EvaluationGrain(
             : remainder.Refusal;
     }
 
+    public async Task RedactNamesInHiddenAnswers(
+        Command command,
+        ImmutableArray<string> names,
+        CancellationToken cancellation
+    )
+    {
+        var current = await Read(cancellation);
+        var answers = await store.ReadTexts(Journal.Stream, HiddenAnswers.HashesIn(current.State), cancellation);
+        var remainders = HiddenAnswers.ShortenedTexts(answers.Values, names);
+        await Execute(
+            command,
+            (evaluation, access) => HiddenAnswers.Redact(evaluation, access, remainders, Journal.Stream),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
+        );
+    }
+
     public async Task<Outcome<EvaluationView>> Get(Caller by, CancellationToken cancellation)
     {
         var access = await ReadWithAccess(by, cancellation);

@@ -1,3 +1,4 @@
+using NetworkBackend.Evaluations;
 using NetworkBackend.Persons;
 using NetworkBackend.Requests.Hits;
 
@@ -5,9 +6,12 @@ namespace NetworkBackend.Requests;
 
 /// <summary>Finds, shows and erases a person's data on request, and records that for the audit log.</summary>
 [GrainType("request")]
-internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, StoredPeople people, TextFinder finder)
-    : EventSourcedGrain<RequestLog, RequestEvent>(journal),
-        IRequestsGrain
+internal sealed class RequestsGrain(
+    IJournal<RequestLog, RequestEvent> journal,
+    StoredPeople people,
+    TextFinder finder,
+    HiddenNameEraser hiddenNames
+) : EventSourcedGrain<RequestLog, RequestEvent>(journal), IRequestsGrain
 {
     private const int MaxResults = 50;
 
@@ -61,32 +65,8 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             return refusal;
         }
 
-        var person = subject.Person is { } id
-            ? (await GrainFactory.Person(id).Get(command.By, cancellation)).Value
-            : null;
-        var registrations = await ReadRegistrations(
-            command.By,
-            await RegistrationsToShow(subject, cancellation),
-            cancellation
-        );
-        if (person is not null && AskedOrganisation is { } ownOrganisation)
-        {
-            person = person with
-            {
-                Authorities = [.. person.Authorities.Where(it => it.Organisation == ownOrganisation)],
-            };
-        }
-
-        StoredData data = new(
-            person,
-            registrations,
-            person is null ? [] : await people.KeysOf(person.Id, AskedOrganisation, cancellation),
-            person is null ? [] : await people.AddressesOf(person.Id, AskedOrganisation, cancellation)
-        )
-        {
-            Unsaved = person is null ? [] : await people.UnsavedTextsOf(person.Id, AskedOrganisation, cancellation),
-        };
-        return await Execute(command, _ => new DataShown(registrations.Length), _ => data, cancellation);
+        var data = await ReadStoredData(command.By, subject, cancellation);
+        return await Execute(command, _ => new DataShown(data.Registrations.Length), _ => data, cancellation);
     }
 
     public async Task<Outcome<DataSubject>> EraseSubjectData(
@@ -101,6 +81,9 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         {
             return refusal;
         }
+
+        // Before her name is gone, so that a repeated request still knows it after a crash.
+        await EraseNamesInHiddenAnswers(command, subject, cancellation);
 
         // The person first: that erases the registrations which they made with their account.
         RegistrationPlace[] registrations = [.. await RegistrationsToShow(subject, cancellation)];
@@ -124,6 +107,56 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         }
 
         return await Execute(command, _ => new DataErased(registrations.Length - left.Count), _ => rest, cancellation);
+    }
+
+    public async Task<Refusal?> EraseNameInHiddenAnswers(Command command, string name, CancellationToken cancellation)
+    {
+        if (AskedOrganisation is not { } organisation || !command.By.MayLead(organisation))
+        {
+            return RequestRefusals.NotALeader;
+        }
+
+        if (!AnswerRedaction.IsFullName(name))
+        {
+            return RequestRefusals.NoFullName;
+        }
+
+        await hiddenNames.Erase(command, [organisation], [name], cancellation);
+        return null;
+    }
+
+    /// <summary>For the installation: at the centres where the person has signed up or has a role.</summary>
+    private async Task EraseNamesInHiddenAnswers(Command command, DataSubject subject, CancellationToken cancellation)
+    {
+        var data = await ReadStoredData(command.By, subject, cancellation);
+        var names = data.Registrations.Select(it => it.Registration.Details?.Name).Append(data.Person?.Details?.Name);
+        var owners = data.Registrations.Select(it => it.Activity.Owner);
+        var employers = (data.Person?.Authorities ?? []).Select(it => it.Organisation);
+        OrganisationId[] organisations = AskedOrganisation is { } asked ? [asked] : [.. owners, .. employers];
+        await hiddenNames.Erase(command, organisations, names.OfType<string>(), cancellation);
+    }
+
+    private async Task<StoredData> ReadStoredData(Caller by, DataSubject subject, CancellationToken cancellation)
+    {
+        var person = subject.Person is { } id ? (await GrainFactory.Person(id).Get(by, cancellation)).Value : null;
+        var registrations = await ReadRegistrations(by, await RegistrationsToShow(subject, cancellation), cancellation);
+        if (person is not null && AskedOrganisation is { } ownOrganisation)
+        {
+            person = person with
+            {
+                Authorities = [.. person.Authorities.Where(it => it.Organisation == ownOrganisation)],
+            };
+        }
+
+        return new(
+            person,
+            registrations,
+            person is null ? [] : await people.KeysOf(person.Id, AskedOrganisation, cancellation),
+            person is null ? [] : await people.AddressesOf(person.Id, AskedOrganisation, cancellation)
+        )
+        {
+            Unsaved = person is null ? [] : await people.UnsavedTextsOf(person.Id, AskedOrganisation, cancellation),
+        };
     }
 
     private async Task<Refusal?> CheckMayEraseLastLeader(Caller by, PersonId? person, CancellationToken cancellation)

@@ -11,7 +11,8 @@ namespace NetworkBackend.UnsavedTexts;
 /// unsaved text in a table outside the event log. Each opened page gets its own row, so that two browser windows never
 /// overwrite each other's text.</para>
 /// <para>Files, passwords and participants' details are never stored as unsaved text. Restoring a backup also restores
-/// the unsaved text in it, so the desk may offer to recover text that the writer has since saved or discarded.</para>
+/// the unsaved text in it, so the desk may offer to recover text that the writer has since saved or discarded, unless they
+/// erased it.</para>
 /// <para>Rejected alternative: Unsaved text in the event log. Every pause in typing would add an event that is stored
 /// forever.</para>
 /// <para>Rejected alternative: Only the browser's storage. The text would not be available on another device, and the
@@ -25,6 +26,9 @@ internal sealed class UnsavedTextGrain(
     TimeProvider clock
 ) : Grain, IUnsavedTexts
 {
+    /// <summary>The kind of line in <c>erased.log</c> for a text that its writer erased.</summary>
+    public const string ErasureKind = "unsaved";
+
     public async Task<ImmutableArray<UnsavedText>> List(
         Caller by,
         OrganisationId? organisation,
@@ -172,7 +176,13 @@ internal sealed class UnsavedTextGrain(
         {
             IsErasure = erases,
         };
-        await store.Write([end, .. DeleteContinuedTextStatements(owner, typedForm.Form, continued)], now, cancellation);
+        var statements = DeleteContinuedTextStatements(owner, typedForm.Form, continued).Insert(0, end);
+        if (why == EndOfText.Discarded)
+        {
+            statements = statements.Add(LogErasureStatement(owner, typedForm.Form, now));
+        }
+
+        await store.Write(statements, now, cancellation);
     }
 
     public async Task MoveTextToBin(
@@ -234,6 +244,28 @@ internal sealed class UnsavedTextGrain(
             $"DELETE FROM unsaved_text WHERE person = {person.Value} AND organisation = {organisation.Value}"
         );
 
+    /// <summary>Repeats the erasure that a line of the kind <see cref="ErasureKind"/> stands for.</summary>
+    public static Statement EraseAgainStatement(string owner, string escapedForm) =>
+        Statement.OfErasure(
+            $"DELETE FROM unsaved_text WHERE owner = {owner} AND form = {Uri.UnescapeDataString(escapedForm)}"
+        );
+
+    /// <summary>The caller's own texts at an organisation with their fields, also those in the bin.</summary>
+    public static Task<ImmutableArray<UnsavedText>> ReadForCaller(
+        IReadModel readModel,
+        Caller by,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT form, number, page, title, version, at, ended, finished, organisation, fields FROM unsaved_text
+            WHERE owner = {OwnerKeyOf(by, organisation) ?? ""} AND title <> '' ORDER BY at DESC
+            """,
+            row => Read(row).Text,
+            cancellation
+        );
+
     /// <summary>All unsaved texts of a person, of one organisation or of all, with their fields.</summary>
     public static async Task<ImmutableArray<UnsavedText>> ReadForPerson(
         IReadModel readModel,
@@ -272,6 +304,17 @@ internal sealed class UnsavedTextGrain(
             ),
         ];
     }
+
+    /// <summary>Names the whole form, because a backup can have the text under an earlier page's number.</summary>
+    private static Statement LogErasureStatement(string owner, string form, DateTimeOffset now) =>
+        new(
+            """
+            INSERT INTO erasure (number, kind, owner, id)
+            SELECT CASE WHEN MAX(number) >= @p0 THEN MAX(number) + 1 ELSE @p0 END, @p1, @p2, @p3 FROM erasure
+            WHERE TRUE ON CONFLICT (kind, owner, id) DO UPDATE SET number = excluded.number
+            """,
+            [now.ToUnixTimeSeconds() * 1_000_000, ErasureKind, owner, Uri.EscapeDataString(form)]
+        );
 
     private static string? OwnerKeyOf(Caller by, OrganisationId? organisation)
     {

@@ -108,6 +108,7 @@ internal sealed partial class RestoreErasures(
             Erasure.Text or Erasure.Replaced => "content WHERE NOT redacted AND stream = @p2 AND hash = @p3",
             Erasure.Picture => "picture WHERE id = @p3",
             Erasure.File => "file WHERE id = @p3",
+            Erasure.Unsaved => "unsaved_text WHERE owner = @p2",
             Erasure.ExternalId => "external_item WHERE external_id <> '' AND id = @p3",
             _ when Erasure.NoteKinds.Contains(erasure.Kind) =>
                 $"registrant WHERE {erasure.Kind} IS NOT NULL AND registration = @p3",
@@ -189,6 +190,7 @@ internal sealed partial class RestoreErasures(
                 .. ErasedTexts.DeleteReplacedStatements(erasure.ActivityOrStream, [erasure.ErasedId]),
                 UnsavedCopies.DeleteFormsStatement(erasure.ActivityOrStream),
             ],
+            Erasure.Unsaved => [UnsavedTextGrain.EraseAgainStatement(erasure.ActivityOrStream, erasure.ErasedId)],
             Erasure.ExternalId => [ExternalItems.EraseStatement(erasure.ErasedId)],
             Erasure.Picture => StoredPictures.EraseStatements(new PictureId(erasure.ErasedId)),
             Erasure.File =>

@@ -47,6 +47,9 @@ public class CommandsPerHandler
         ["EarlierVersionPages.RestoreOrErase"] = "Erases, then answers about similar updates.",
         ["RemovalPages.WithdrawDeleteOrErase"] = "Erases, then answers about similar updates.",
 
+        // The second command only adds a line to the audit log.
+        ["PersonRequestPages.FindPeople"] = "Erases a hit, then searches again.",
+
         // Steps that can be interrupted, in an order that leaves a usable state.
         ["CentreForm.SaveProfileAndHours"] =
             "Profile and hours are two grains. The hours are validated first, and the form can be sent again.",

@@ -1,3 +1,5 @@
+using NetworkBackend.DeclaredTexts;
+
 namespace NetworkBackend.Activities;
 
 /// <summary>An activity's registrations, seats and waiting list.</summary>
@@ -105,6 +107,18 @@ public interface IActivityRegistrations : IGrainWithStringKey
     Task<Outcome<RegistrationView>> EraseParticipantDetails(
         Command command,
         RegistrationId id,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Replaces words or phrases with <c>[…]</c> in what a participant wrote, such as the note. For staff who may
+    /// read and correct it. Refused if one of them is missing. Restoring an older backup empties the changed fields.
+    /// </summary>
+    [Alias("redact-words-in-registration")]
+    Task<Refusal?> RedactWordsInRegistration(
+        Command command,
+        RegistrationId id,
+        [Verbatim] ImmutableArray<string> words,
         CancellationToken cancellation
     );
 

@@ -18,6 +18,8 @@ internal static class ContactRemovals
 
     public static Removal ForEndedLinks(RegistrationId id) => new(LinksEnded, id.Value);
 
+    public static Removal ForRedactedPhone(RegistrationId id) => new(PhoneCorrected, id.Value);
+
     /// <summary>The steps of a correction that has ended the links.</summary>
     public static IEnumerable<Removal> ForCorrection(
         RegistrationId id,

@@ -1,4 +1,6 @@
 using NetworkBackend.Activities.Access;
+using NetworkBackend.Evaluations;
+using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Activities.Participants;
 
@@ -56,6 +58,26 @@ internal sealed class ParticipantCorrections(
         return access.CanReadParticipants ? outcome : outcome.Select(it => access.WithOnlySentDetails(sentDetails, it));
     }
 
+    /// <param name="visible">The registration as the caller sees it, so that nobody can probe what is hidden.</param>
+    public async Task<Refusal?> RedactWords(
+        Caller by,
+        RegistrationView visible,
+        ImmutableArray<string> words,
+        CancellationToken cancellation
+    )
+    {
+        var texts = SignUpText.ListIn(visible.Details);
+        var (_, _, refusal) = await lookup.FindForEditingDetails(by, visible.Id, cancellation);
+        refusal ??= AnswerRedaction.CheckEachPhraseOccurs([.. texts.Select(it => it.Text)], words);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        ImmutableArray<Statement> statements = [.. texts.SelectMany(it => RedactionStatements(visible.Id, it, words))];
+        return await store.TryWrite(statements, activity.Now, cancellation) ? null : ActivityRefusals.ComingMeanwhile;
+    }
+
     public async Task<Outcome<RegistrationView>> EraseDetails(
         Command command,
         RegistrationId id,
@@ -90,5 +112,34 @@ internal sealed class ParticipantCorrections(
         }
 
         return activity.CommittedStateWithVersion.ToView(id).AsErased();
+    }
+
+    private ImmutableArray<Statement> RedactionStatements(
+        RegistrationId id,
+        SignUpText text,
+        ImmutableArray<string> words
+    )
+    {
+        var remainder = AnswerRedaction.WithoutPhrases(text.Text, words);
+        if (remainder == text.Text)
+        {
+            return [];
+        }
+
+        var statements = text.ShorteningStatements(id, remainder);
+        if (text.Column != SignUpText.PhoneColumn)
+        {
+            return statements;
+        }
+
+        // No trigger logs a telephone number.
+        var removal = ContactRemovals.ForRedactedPhone(id);
+        var digest = RegistrantDigests.OfPhone(remainder);
+        return
+        [
+            .. statements,
+            Statement.Of($"UPDATE registrant SET phone_digest = {digest} WHERE registration = {id.Value}"),
+            RemovalRows.LogRemovalStatement(activity.StreamName, removal, activity.Now),
+        ];
     }
 }

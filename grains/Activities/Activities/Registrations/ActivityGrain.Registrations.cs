@@ -89,6 +89,19 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
         CancellationToken cancellation
     ) => Participants.Corrections.EraseDetails(command, id, cancellation);
 
+    public async Task<Refusal?> RedactWordsInRegistration(
+        Command command,
+        RegistrationId id,
+        ImmutableArray<string> words,
+        CancellationToken cancellation
+    )
+    {
+        var visible = await Participants.Views.Get(command.By, id, cancellation);
+        return visible.Succeeded
+            ? await Participants.Corrections.RedactWords(command.By, visible.Value, words, cancellation)
+            : visible.Refusal;
+    }
+
     public Task<Outcome<RegistrationView>> GetRegistration(
         Caller by,
         RegistrationId id,

@@ -19,6 +19,7 @@ internal sealed class TextFinder(IGrainFactory grains, IReadModel readModel) : I
         MediaHits.FindInPictureDescriptions,
         MediaHits.FindInFiles,
         ActivityHits.FindInActivities,
+        SignUpHits.FindInSignUps,
         MinutesHits.FindInMinutesAndGroupWork,
         MinutesHits.FindInEvaluations,
         JointTextHits.FindInJointTexts,
@@ -29,6 +30,7 @@ internal sealed class TextFinder(IGrainFactory grains, IReadModel readModel) : I
         OrganisationHits.FindInMemberProfile,
         OrganisationHits.FindInNetworkProfiles,
         OrganisationHits.FindInPendingRemovalReasons,
+        UnsavedHits.FindInOwnUnsavedTexts,
     ];
 
     /// <param name="by">A leader of the organisation, or an operator, who then finds what its leaders would.</param>

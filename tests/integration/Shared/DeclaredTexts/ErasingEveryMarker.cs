@@ -52,8 +52,9 @@ public class ErasingEveryMarker
     /// </summary>
     private static readonly Dictionary<string, string> unsearched = new()
     {
-        ["RegistrantDetails."] = "A sign-up is found and erased as a person's data.",
-        ["SignUpAnswers."] = "They belong to a sign-up.",
+        ["RegistrantDetails.name"] = "A sign-up is found and erased as a person's data.",
+        ["RegistrantDetails.email"] = "It belongs to a sign-up.",
+        ["RegistrantDetails.externalId"] = "It belongs to a sign-up.",
         ["PersonDetails."] = "A colleague is found and erased as a person's data.",
         ["KeyRequest.label"] = "It is shown and erased with the key's holder.",
         ["address for tasks"] = "It is shown and erased with the colleague.",

@@ -71,6 +71,59 @@ public class ErasingAnswers
         Assert.Equal(expected, AnswerRedaction.RemovePhrases(answer, [.. words.Split('|')]).Value);
 
     [Theory]
+    [InlineData("Kari Berg", "Kari Berg holdt et fint innlegg.", "[…] holdt et fint innlegg.")]
+    [InlineData("Kari Berg", "kari berg og KARI\nBERG", "[…] og […]")]
+    [InlineData("Kari Berg", "Kari Bergs innlegg, og Kari Berg-kvelden", "[…] innlegg, og […]-kvelden")]
+    [InlineData("Anne-Lise Ås", "Anne Lise Ås sang.", "[…] sang.")]
+    [InlineData("Anne Lise Ås", "Anne-Lise Ås sang.", "[…] sang.")]
+    [InlineData("Jose Berg", "🙂 José Berg sang på kafé.", "🙂 […] sang på kafé.")]
+    public void a_full_name_is_removed_however_it_is_written(string name, string answer, string expected) =>
+        Assert.Equal(expected, AnswerRedaction.WithoutFullNames(answer, [name]));
+
+    [Theory]
+    [InlineData("Kari Berg", "Kari kom, men ikke Berg.")]
+    [InlineData("Kari Berg", "Kari Bergersen kom.")]
+    [InlineData("Kari Berg", "Kari Berg-Lie kom.")]
+    [InlineData("Kari Berg", "Anne-Kari Berg kom.")]
+    [InlineData("Kari Berg", "Ola Berg, Kari Lie")]
+    [InlineData("Kari Ås", "Kari As kom.")]
+    [InlineData("Kari", "Kari kom.")]
+    [InlineData("Anne-Lise", "Anne-Lise kom.")]
+    [InlineData("K.* B.*", "Kari Berg kom.")]
+    public void other_names_and_parts_of_a_name_stay(string name, string answer) =>
+        Assert.Equal(answer, AnswerRedaction.WithoutFullNames(answer, [name]));
+
+    [Theory, InlineData(false, "a b hidden"), InlineData(true, "hidden")]
+    public void a_name_is_removed_only_from_answers_that_are_hidden(bool isClosed, string expected)
+    {
+        var before = isClosed ? closed : open;
+
+        var after = before.With(RemoveName(before, "a", "b", "hidden").Events);
+
+        Assert.Equal(expected, string.Join(' ', after.Redacted.Order(StringComparer.Ordinal)));
+        Assert.Equal("left of hidden", Assert.Single(after.Tallies["better"].Texts));
+        Assert.Equal(before.Version, after.Version);
+    }
+
+    [Fact]
+    public void the_audit_log_is_the_same_whether_or_not_a_hidden_answer_had_the_name()
+    {
+        Assert.Equal(AuditEntryOf(RemoveName(closed)), AuditEntryOf(RemoveName(closed, "hidden")));
+
+        static string AuditEntryOf(Decision<EvaluationEvent> decision)
+        {
+            EvaluationDefinition definition = new();
+            var change = Assert.Single(decision.Events);
+            var data = EventJson<EvaluationEvent>.Write(definition.WithoutSensitiveFields(change));
+            return $"{definition.AuditSentence("act-1", change)} {data}";
+        }
+    }
+
+    [Fact]
+    public void removing_a_name_from_hidden_answers_leaves_no_gap_in_unsaved_forms() =>
+        Assert.False(Assert.Single(RemoveName(closed, "hidden").Statements).ErasesFieldTexts);
+
+    [Theory]
     [InlineData("Jeg var utrygg", "u")]
     [InlineData("Kari var grei", "Kari|Per")]
     [InlineData("Kari var grei", "K.*")]
@@ -81,4 +134,11 @@ public class ErasingAnswers
             "evaluation.no_such_words",
             AnswerRedaction.RemovePhrases(answer, [.. words.Split('|')]).Refusal?.Code
         );
+
+    private static Decision<EvaluationEvent> RemoveName(Evaluation evaluation, params string[] hashesWithName)
+    {
+        var remainder = StoredTextFactory.FromBody("[…] var der.");
+        var remainders = hashesWithName.ToImmutableDictionary(it => it, it => remainder with { Hash = $"left of {it}" });
+        return HiddenAnswers.Redact(evaluation, organiser, remainders, "evaluation/a:act-1");
+    }
 }

@@ -1,7 +1,10 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Persons;
 using NetworkBackend.Requests;
+using NetworkBackend.UnsavedTexts;
+using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Requests;
@@ -44,6 +47,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
             {
                 NeedsRecentSignIn = true,
                 DropsFormFromHistory = true,
+                AllowedButtonValues = RequestButtons.All,
             },
             new($"showPerson{where}", "POST", links.PersonRequests.StoredData, minRole, ShowStoredData)
             {
@@ -59,11 +63,59 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
 
     private async Task<DeskResponse> FindPeople(DeskRequest request, CancellationToken cancellation)
     {
+        request = await EraseIfAsked(request, cancellation);
         var found = await RequestsGrainFor(request)
             .SearchPeople(CommandWithRandomId(request), request.ReadLine("sok"), cancellation);
         return found.Succeeded
             ? await RenderSearchPage(request, found.Value)
             : await RenderSearchPage(request.WithError(found.Refusal), null);
+    }
+
+    /// <summary>Carries out a button of the results, and returns the request with the message about that.</summary>
+    private Task<DeskRequest> EraseIfAsked(DeskRequest request, CancellationToken cancellation) =>
+        request.PressedButton switch
+        {
+            RequestButtons.RedactSignUp => RedactSignUp(request, cancellation),
+            RequestButtons.EraseUnsaved => EraseUnsavedText(request, cancellation),
+            RequestButtons.RedactHiddenAnswers => RedactHiddenAnswers(request, cancellation),
+            _ => Task.FromResult(request),
+        };
+
+    private async Task<DeskRequest> RedactSignUp(DeskRequest request, CancellationToken cancellation)
+    {
+        if (ReadSubject(request).Registrations is not [var place])
+        {
+            return request;
+        }
+
+        var words = request
+            .ReadLine("ord", RegistrantDetailsLimits.Note)
+            .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        var refusal = await grains
+            .Activity(place.Activity)
+            .RedactWordsInRegistration(CommandWithRandomId(request), place.Id, [.. words], cancellation);
+        return refusal is null ? WithSuccess(request, ActivityMessages.WordsRemoved) : request.WithError(refusal);
+    }
+
+    private async Task<DeskRequest> EraseUnsavedText(DeskRequest request, CancellationToken cancellation)
+    {
+        TypedForm text = new(request.ReadLine("skjema", 500), request.ReadLine("nummer", 100));
+        await grains.UnsavedTexts.DeleteText(
+            request.By,
+            request.Context.Organisation,
+            text,
+            continued: null,
+            EndOfText.Discarded,
+            cancellation
+        );
+        return WithSuccess(request, SharedMessages.UnsavedTextErased);
+    }
+
+    private async Task<DeskRequest> RedactHiddenAnswers(DeskRequest request, CancellationToken cancellation)
+    {
+        var refusal = await RequestsGrainFor(request)
+            .EraseNameInHiddenAnswers(CommandWithRandomId(request), request.ReadLine("navn"), cancellation);
+        return refusal is null ? WithSuccess(request, RequestMessages.HiddenNameErased) : request.WithError(refusal);
     }
 
     private async Task<DeskResponse> ShowStoredData(DeskRequest request, CancellationToken cancellation)
@@ -125,6 +177,12 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     /// </summary>
     private static Command CommandWithRandomId(DeskRequest request) =>
         new(request.By, DeskRequest.NewRandomId("ask"), "desk");
+
+    private static DeskRequest WithSuccess(DeskRequest request, DeskMessage message)
+    {
+        var text = request.Context.Words.SuccessMessageFor(message.Key);
+        return request with { Context = request.Context with { SuccessMessage = text } };
+    }
 
     private static DataSubject ReadSubject(DeskRequest request)
     {

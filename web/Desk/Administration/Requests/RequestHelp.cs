@@ -46,6 +46,10 @@ internal static class RequestHelp
                     $"Opne kvart treff under **{words.TextsHeading}**. Fjern namnet, og kryss av for **{words.EraseOld}**. Utan krysset står namnet att i ein tidlegare versjon, som kollegaene dine kan lese.",
                     $"Open each result under **{words.TextsHeading}**. Remove the name and tick **{words.EraseOld}**, or it will remain in an earlier version, which your colleagues can read."],
                 words[
+                    $"Søk etter hele navnet, og velg **{words.RemoveFromHiddenAnswers}**. Gjør det også om søket ikke finner noe.",
+                    $"Søk etter heile namnet, og vel **{words.RemoveFromHiddenAnswers}**. Gjer det òg om søket ikkje finn noko.",
+                    $"Search for their full name and choose **{words.RemoveFromHiddenAnswers}**, even if the search finds nothing."],
+                words[
                     "Er saken hentet fra nettstedet deres, må navnet bort der også, både i teksten og i adressen.",
                     "Er saka henta frå nettstaden dykkar, må namnet bort der òg, både i teksten og i adressa.",
                     "If an update was imported from your website, remove the name there too, in both the text and the URL."],

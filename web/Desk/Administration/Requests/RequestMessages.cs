@@ -7,9 +7,22 @@ internal sealed class RequestMessages : IDeskMessages
 {
     public static DeskMessage PersonErased { get; } = new(
         "person-slettet",
-        "Slettet. Tekster som nevner personen, er ikke endret. Søk igjen, for personen kan ha flere treff.",
-        "Sletta. Tekstar som nemner personen, er ikkje endra. Søk igjen, for personen kan ha fleire treff.",
-        "Personal details erased. Any content that mentions this person has not been changed. Search again, as there may be more results.");
+        "Slettet. Tekster som søket finner, er ikke endret. Søk igjen, for personen kan ha flere treff.",
+        "Sletta. Tekstar som søket finn, er ikkje endra. Søk igjen, for personen kan ha fleire treff.",
+        "Personal details erased. Any content that the search finds has not been changed. Search again, as there may be more results.");
 
-    public ImmutableArray<DeskMessage> Refusals => [];
+    public static DeskMessage HiddenNameErased { get; } = new(
+        "skjult-navn-fjernet",
+        "Sto navnet i et skjult svar, er det fjernet nå.",
+        "Stod namnet i eit skjult svar, er det fjerna no.",
+        "If any hidden answer contained the name, it has been removed.");
+
+    public ImmutableArray<DeskMessage> Refusals =>
+    [
+        new(
+            "request.no_full_name",
+            "Ingenting er fjernet. Skriv både fornavn og etternavn.",
+            "Ingenting er fjerna. Skriv både førenamn og etternamn.",
+            "Nothing was removed. Enter both a first name and a surname."),
+    ];
 }

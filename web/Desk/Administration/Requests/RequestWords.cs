@@ -52,13 +52,9 @@ internal static class RequestWords
                 "Påmeldingar hos andre organisasjonar, og tekstar som de ikkje er med på. Då må personen spørje der. Søket på nettstaden finn sakene deira, men ikkje rapportane.",
                 "Other organisations’ sign-ups, and content you have no part in. The person will need to ask them directly. The public site’s search finds their updates, but not their reports."],
             words[
-                "Det dere ikke får lese, som skjulte svar i en evaluering og tekst som kolleger ikke har lagret. Det du selv ikke har lagret, må du også se gjennom.",
-                "Det de ikkje får lese, som skjulte svar i ei evaluering og tekst som kollegaer ikkje har lagra. Det du sjølv ikkje har lagra, må du òg sjå gjennom.",
-                "Anything you do not have access to, such as hidden evaluation answers and colleagues’ unsaved text. Check your own unsaved text too."],
-            words[
-                "Det andre deltakere har skrevet i påmeldingen sin, som «Kommer med Kari». Se gjennom deltakerlistene selv.",
-                "Det andre deltakarar har skrive i påmeldinga si, som «Kjem med Kari». Sjå gjennom deltakarlistene sjølv.",
-                "Notes in other people’s sign-ups, such as ‘Coming with Kari’. Check the participant lists yourself."],
+                "Det dere ikke får lese, som tekst som kolleger ikke har lagret.",
+                "Det de ikkje får lese, som tekst som kollegaer ikkje har lagra.",
+                "Anything you do not have access to, such as colleagues’ unsaved text."],
         ];
         public string NoTextsForOperator => words[
             "Navn i tekster. Dem finner du med det samme søket hos hvert senter.",
@@ -78,6 +74,19 @@ internal static class RequestWords
             "Det er flere. Skriv mer av navnet.",
             "Det er fleire. Skriv meir av namnet.",
             "There are more matches. Try a more specific search."];
+        public string HiddenAnswersHeading => words[
+            "Skjulte svar i evalueringer",
+            "Skjulte svar i evalueringar",
+            "Hidden evaluation answers"];
+        public string AboutHiddenAnswers => words[
+            "Søket viser aldri svar som dere ikke får lese. Du kan fjerne et navn fra dem, men får ikke vite om det sto der.",
+            "Søket viser aldri svar som de ikkje får lese. Du kan fjerne eit namn frå dei, men får ikkje vite om det stod der.",
+            "The search never shows answers that you may not read. You can remove a name from them, but you will not be told whether it was there."];
+        public string NameToRemove => words["Fornavn og etternavn", "Førenamn og etternamn", "Full name"];
+        public string RemoveFromHiddenAnswers => words[
+            "Fjern navnet fra skjulte svar",
+            "Fjern namnet frå skjulte svar",
+            "Remove name from hidden answers"];
         public string Colleague => words[
             "Har eller har hatt tilgang", "Har eller har hatt tilgang", "Current or former colleague"];
         public string ShowEverything => words["Vis alt", "Vis alt", "View details"];
@@ -107,10 +116,10 @@ internal static class RequestWords
         public string EraseAll => words["Slett alt", "Slett alt", "Erase everything"];
         public string ErasingPersonMeans => words[
             "Navn, kontaktopplysninger og merknader blir borte for godt. Personen mister plassen på det som ikke har vært ennå. "
-                + "Antall deltakere blir stående, uten navn. Tekster som nevner personen, må dere rette selv.",
+                + "Antall deltakere blir stående, uten navn. Hele navnet blir også fjernet fra skjulte svar i evalueringer. Andre tekster som nevner personen, må dere rette selv.",
             "Namn, kontaktopplysningar og merknader blir borte for godt. Personen mistar plassen på det som ikkje har vore enno. "
-                + "Talet på deltakarar blir ståande, utan namn. Tekstar som nemner personen, må de rette sjølve.",
-            "This permanently erases their name, contact details and notes, and cancels their upcoming sign-ups. Attendance figures are kept, without names. Any content that mentions them must be edited separately."];
+                + "Talet på deltakarar blir ståande, utan namn. Heile namnet blir òg fjerna frå skjulte svar i evalueringar. Andre tekstar som nemner personen, må de rette sjølve.",
+            "This permanently erases their name, contact details and notes, and cancels their upcoming sign-ups. Attendance figures are kept, without names. Their full name is also removed from hidden evaluation answers. Any other content that mentions them must be edited separately."];
         public string ErasingEndsAccess => words[
             "Personen kan ikke logge inn lenger.",
             "Personen kan ikkje logge inn lenger.",

@@ -14,6 +14,7 @@ using NetworkBackend.Web.Desk.OpeningHours;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.Responses;
 using NetworkBackend.Web.Desk.SitePages;
+using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Updates;
 
 namespace NetworkBackend.Web.Desk.Requests;
@@ -26,7 +27,13 @@ internal static class TextHitPaths
 
     extension(DeskLinks links)
     {
-        public string ErasurePagePathOf(TextHit hit) => $"{links.PageOf(hit)}?{FromHit}=ja";
+        public string ErasurePagePathOf(TextHit hit) =>
+            hit switch
+            {
+                { UnsavedForm: { } form } => $"{hit.Item}?{UnsavedForms.TextParameter}={form.Number}",
+                { Registration: { } id } => $"{links.Activity(new ActivityId(hit.Item)).AttendanceList}#{id}",
+                _ => $"{links.PageOf(hit)}?{FromHit}=ja",
+            };
 
         private string PageOf(TextHit hit) =>
             hit.Kind switch

@@ -63,6 +63,9 @@ internal static class TextHitWords
                 "Grunnen til at noe ble tatt ut av et nettverk",
                 "Grunnen til at noko vart teke ut av eit nettverk",
                 "Reason for removal from a network"],
+            TextHitKind.SignUp => words["Skrevet i en påmelding", "Skrive i ei påmelding", "Written in a sign-up"],
+            TextHitKind.Unsaved => words[
+                "Tekst som du ikke har lagret", "Tekst som du ikkje har lagra", "Your unsaved text"],
             _ => words["Sak", "Sak", "Update"],
         };
 
@@ -81,6 +84,10 @@ internal static class TextHitWords
                 "Kopien blir slettet når du sletter tidligere versjoner av saken som den er slått sammen med.",
                 "Kopien blir sletta når du slettar tidlegare versjonar av saka som han er slått saman med.",
                 "To erase the duplicate, erase the earlier versions of the update it was merged into."],
+            { Kind: TextHitKind.Unsaved } => words[
+                "Knappen sletter hele teksten. Vil du beholde resten, åpner du teksten og fjerner navnet.",
+                "Knappen slettar heile teksten. Vil du ta vare på resten, opnar du teksten og fjernar namnet.",
+                "The button erases the whole text. To keep the rest, open the text and remove the name."],
             { Kind: TextHitKind.OpeningHours } => words[
                 $"Gjelder det en bestemt dag, finner du den nederst, under «{words.OtherDays}».",
                 $"Gjeld det ein bestemt dag, finn du han nedst, under «{words.OtherDays}».",
