@@ -3,7 +3,8 @@ namespace NetworkBackend.PersonalData;
 /// <summary>Texts that somebody is about to publish.</summary>
 /// <param name="Publisher">The organisation that publishes them.</param>
 /// <param name="Public">
-/// What is public in their place now. Its passages were published before, so nobody is asked about them again.
+/// What is public in their place now. Only what the texts add to it is a finding: another number or address, another
+/// person, or another word about a person's health.
 /// </param>
 /// <param name="Confirmed">The ids of findings that a person has reviewed.</param>
 [GenerateSerializer, Immutable, Alias("publication-texts")]
@@ -23,6 +24,12 @@ public sealed partial record PublicationTexts(
     /// </summary>
     [Id(1)]
     public bool FindsOnlyInLinks { get; init; }
+
+    /// <summary>
+    /// Further names to find. The findings reveal them, so they must come from a list that the writer may read.
+    /// </summary>
+    [Id(2)]
+    public ImmutableArray<string> ParticipantNames { get; init; } = [];
 }
 
 /// <summary>A passage that may be personal data, and that a person should review before publication.</summary>

@@ -26,15 +26,10 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
     )
     {
         var secret = HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes($"{texts.Publisher}/publication"));
-        var alreadyPublic = texts
-            .Public.SelectMany(text => FindPassages(text, texts))
-            .Concat(texts.FindsNames ? texts.Public.SelectMany(PersonalDataCheck.FindNamesInMinutes) : [])
-            .Select(it => it.What)
-            .ToHashSet(StringComparer.Ordinal);
+        AddedPassages added = new(texts);
         var found = (
             from text in texts.Texts.Index()
-            from passage in FindPassages(text.Item, texts)
-            where !alreadyPublic.Contains(passage.What)
+            from passage in added.FindIn(text.Item)
             let span = passage.Passage
             let id = PersonalDataCheck.FindingIdOf(passage.What, secret)
             where !texts.Confirmed.Contains(id)
@@ -48,14 +43,6 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
 
         return [.. found.Take(MaxFindings).Select(it => it.Finding)];
     }
-
-    private static IEnumerable<(PossibleFinding Passage, string What)> FindPassages(
-        string text,
-        PublicationTexts texts
-    ) =>
-        texts.FindsOnlyInLinks
-            ? PersonalDataInLinks.FindEncoded(text)
-            : PersonalDataInLinks.FindInTextAndLinks(text, texts.FindsNames);
 
     private async Task<KnownContacts> ReadKnownContacts(OrganisationId publisher, CancellationToken cancellation)
     {

@@ -47,7 +47,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             "reason",
         ]);
 
-    public int SnapshotFormatVersion => 13;
+    public int SnapshotFormatVersion => 14;
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 

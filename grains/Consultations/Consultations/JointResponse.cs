@@ -260,6 +260,7 @@ internal sealed partial record JointResponse
                         ? order.Add(written.Section.Number)
                         : SectionOrder,
                 ReplyRound = HasText ? ReplyRound : ReplyRound.WithDraftBegun(this),
+                ConfirmedFindings = WithInheritedConfirmations(written.Section.Findings),
             },
             SectionsArranged arranged => this with { SectionOrder = arranged.Numbers },
             AmendmentAccepted accepted => WithAuthorsNotified(PartyChangeKind.AmendmentAccepted, accepted.Notice),
@@ -302,6 +303,7 @@ internal sealed partial record JointResponse
             {
                 Verdicts = With(given.Verdict),
                 ReplyRound = ReplyRound.With(given),
+                ConfirmedFindings = WithInheritedConfirmations(given.Verdict.Findings),
             },
             HeadlineChanged => this with
             {

@@ -12,7 +12,21 @@ namespace NetworkBackend.Formats.PersonalDataDetector;
 /// <param name="To">The end of the passage, exclusive.</param>
 /// <param name="Excerpt">The passage.</param>
 /// <param name="Reason">The reason for the finding, in one sentence.</param>
-internal sealed record Finding(string Id, FindingKind Kind, int From, int To, string Excerpt, string Reason);
+/// <param name="CanonicalForm">Equal for equal passages.</param>
+/// <param name="Mentions">The people that it names.</param>
+internal sealed record Finding(
+    string Id,
+    FindingKind Kind,
+    int From,
+    int To,
+    string Excerpt,
+    string Reason,
+    string CanonicalForm,
+    ImmutableArray<PersonMention> Mentions
+);
+
+/// <summary>A person's name in a passage, and the health-related words that are said of them, if any.</summary>
+internal sealed record PersonMention(string Name, IReadOnlySet<string> HealthWords);
 
 /// <summary>A finding before it has an id.</summary>
 /// <param name="Kind">
@@ -32,5 +46,14 @@ internal readonly record struct PossibleFinding(
     string? CanonicalForm = null
 )
 {
+    /// <summary>The people that it names; empty for a number or an address.</summary>
+    public ImmutableArray<PersonMention> Mentions { get; init; } = [];
+
+    public static PossibleFinding OfName(string text, int from, int to) =>
+        new(FindingKind.NameOfAPerson, from, to, "It may be a person's name.")
+        {
+            Mentions = [new(text[from..to], HealthWords: ImmutableHashSet<string>.Empty)],
+        };
+
     public bool Overlaps(PossibleFinding other) => From < other.To && other.From < To;
 }

@@ -76,7 +76,7 @@ internal static class IdentifyingNumbers
         var digits = Digits.Concatenate(text, groups.AsSpan());
         return
             DufNumber.IsValid(digits)
-            && (groups.Length == 1 || NeighbouringWords.HasWordBefore(text, groups[0].From, "duf*"))
+            && (groups.Length == 1 || NeighbouringWords.HasWordBefore(text, groups[0].From, "duf", "dufn*"))
             ? CreateFinding(FindingKind.IdentityNumber, groups, Immigration, digits)
             : null;
     }
@@ -96,5 +96,5 @@ internal static class IdentifyingNumbers
         (
             Digits.FormatGroupLengths(groups.AsSpan()) is "4-2-5" or "4-4-3"
             && Digits.HaveSingleSeparators(text, groups.AsSpan())
-        ) || NeighbouringWords.HasWordBefore(text, groups[0].From, "konto*");
+        ) || NeighbouringWords.HasWordBefore(text, groups[0].From, "konto", "kontoen", "konton*");
 }

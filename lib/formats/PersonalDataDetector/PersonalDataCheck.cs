@@ -1,4 +1,3 @@
-using System.Collections;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
@@ -31,7 +30,9 @@ internal static class PersonalDataCheck
                     finding.From,
                     finding.To,
                     text[finding.From..finding.To],
-                    finding.Reason
+                    finding.Reason,
+                    passage,
+                    finding.Mentions
                 )
             );
         }
@@ -56,6 +57,12 @@ internal static class PersonalDataCheck
     /// <summary>All names with their canonical forms, also those within other passages.</summary>
     public static IEnumerable<(PossibleFinding Passage, string What)> FindNamesInMinutes(string text) =>
         NamesInMinutes.FindIn(text).Select(it => (it, CanonicalFormOf(text, it)));
+
+    /// <summary>The names of these participants, with their canonical forms.</summary>
+    public static IEnumerable<(PossibleFinding Passage, string What)> FindParticipants(
+        string text,
+        ParticipantNames participants
+    ) => participants.FindIn(text).Select(it => (it, CanonicalFormOf(text, it)));
 
     /// <summary>
     /// The canonical forms of all telephone numbers and e-mail addresses. Faster than the whole check.
@@ -101,45 +108,6 @@ internal static class PersonalDataCheck
         }
 
         return keptFindings;
-    }
-
-    /// <summary>Tracks which characters are part of a finding.</summary>
-    private sealed class CoveredCharacters
-    {
-        private readonly BitArray _characters;
-
-        public CoveredCharacters(int length) => _characters = new(length);
-
-        public CoveredCharacters(CoveredCharacters other) => _characters = new(other._characters);
-
-        public bool Overlaps(PossibleFinding finding)
-        {
-            for (var at = finding.From; at < finding.To; at++)
-            {
-                if (_characters[at])
-                {
-                    return true;
-                }
-            }
-
-            return false;
-        }
-
-        /// <summary>Marks the passage, unless another finding overlaps it.</summary>
-        public bool TryCover(PossibleFinding finding)
-        {
-            if (Overlaps(finding))
-            {
-                return false;
-            }
-
-            for (var at = finding.From; at < finding.To; at++)
-            {
-                _characters[at] = true;
-            }
-
-            return true;
-        }
     }
 
     /// <summary>Ignores differences in white space and line breaks.</summary>

@@ -17,7 +17,10 @@ internal static class TelephoneNumbers
     [
         "tlf",
         "telefon*",
-        "mobil*",
+        "mobil",
+        "mobilen",
+        "mobiln*",
+        "mobilt*",
         "mob",
         "ring",
         "ringe",
@@ -28,8 +31,8 @@ internal static class TelephoneNumbers
 
     // csharpier-ignore
     private static readonly string[] counted =
-        ["kr", "kroner", "nok", "mill*", "mrd", "euro", "eur", "usd", "prosent",
-            "innbygg*", "person*", "pasient*", "bruker*", "brukar*", "døgn*", "timer", "timar", "menneske*", "tonn", "km", "årsverk*"];
+        ["kr", "kroner", "nok", "mill", "milli*", "mrd", "euro", "eur", "usd", "prosent",
+            "innbygg*", "person", "personer", "personar", "pasient*", "bruker*", "brukar*", "døgn*", "timer", "timar", "menneske*", "tonn", "km", "årsverk*"];
 
     // csharpier-ignore
     private static readonly string[] filed =

@@ -13,13 +13,15 @@ internal static partial class LinkCleaner
     private static readonly FrozenSet<string> tracking = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,
         "fbclid", "gclid", "gclsrc", "dclid", "gbraid", "wbraid", "msclkid", "yclid", "twclid", "ttclid", "igshid", "igsh", "mibextid", "mkt_tok", "mc_cid",
-        "mc_eid", "ml_subscriber",
-        "ml_subscriber_hash", "oly_anon_id", "oly_enc_id", "rb_clickid", "s_cid", "vero_id", "vero_conv", "wickedid", "_hsenc", "_hsmi", "__hssc", "__hstc",
+        "oly_anon_id", "oly_enc_id", "rb_clickid", "s_cid", "vero_id", "vero_conv", "wickedid", "_hsenc", "_hsmi", "__hssc", "__hstc",
         "__hsfp", "hsctatracking", "_openstat",
         "__xts__", "__tn__", "__eep__", "__cft__", "_rdr", "rdid", "share_url", "paipv", "eav", "ref_src", "ref_url", "spm", "sc_lid", "sb_referer_host",
-        "guccounter", "guce_referrer", "guce_referrer_sig",
-        // Outlook and Teams add these to links into SharePoint. They hold the reader's e-mail address.
-        "xsdata", "sdata", "ovuser");
+        "guccounter", "guce_referrer", "guce_referrer_sig");
+
+    // csharpier-ignore
+    /// <summary>Newsletters name a reader in these, and so do Outlook and Teams in links into SharePoint.</summary>
+    private static readonly FrozenSet<string> readers = FrozenSet.Create(
+        StringComparer.OrdinalIgnoreCase, "mc_eid", "ml_subscriber", "ml_subscriber_hash", "xsdata", "ovuser");
 
     /// <summary>True for an absolute http or https URL without a user name.</summary>
     public static bool IsWebUrl(Uri address) =>
@@ -49,6 +51,25 @@ internal static partial class LinkCleaner
         }
 
         return clean.Uri.AbsoluteUri;
+    }
+
+    /// <summary>The target of a link that names its reader, with all other parameters; null for other links.</summary>
+    public static string? RemoveReader(string address)
+    {
+        if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || !IsWebUrl(uri))
+        {
+            return null;
+        }
+
+        if (!FollowRedirects(uri).Any(link => QueryParameters(link).Any(it => NamesReader(link, it))))
+        {
+            return null;
+        }
+
+        var target = UnwrapAllRedirects(uri);
+        var kept = QueryParameters(target).Where(it => !NamesReader(target, it) && !IsReaderSignature(it.Name));
+        UriBuilder clean = new(target) { Query = string.Join('&', kept.Select(it => it.Whole)) };
+        return ContactLinkNormaliser.Normalise(RedirectTarget(target)) ?? clean.Uri.AbsoluteUri;
     }
 
     /// <summary>The target of a link as an absolute URL without tracking; null if it is invalid.</summary>
@@ -137,14 +158,17 @@ internal static partial class LinkCleaner
         $".{address.Host}".Contains(".safelinks.protection.", StringComparison.OrdinalIgnoreCase)
         || address.Segments is [.., "atp-safelinks.html" or "safelink.html"];
 
-    private static Uri UnwrapAllRedirects(Uri address)
+    private static Uri UnwrapAllRedirects(Uri address) => FollowRedirects(address).Last();
+
+    /// <summary>The address, and each one that is wrapped in it.</summary>
+    private static IEnumerable<Uri> FollowRedirects(Uri address)
     {
+        yield return address;
         for (var i = 0; i < MaxWrappings && UnwrapRedirect(address) is { } wrapped; i++)
         {
             address = wrapped;
+            yield return address;
         }
-
-        return address;
     }
 
     /// <summary>Null unless the address redirects to an http or https URL.</summary>
@@ -179,10 +203,16 @@ internal static partial class LinkCleaner
     /// Safe Links has its reader in <c>data</c>. That remains if the target cannot be unwrapped, if somebody has
     /// unwrapped it by hand, or if another filter has wrapped the link again.
     /// </summary>
-    private static bool IsTracking(Uri address, (string Name, string Value, string Whole) parameter) =>
+    private static bool NamesReader(Uri address, (string Name, string Value, string Whole) parameter) =>
         parameter.Name == "data"
             ? IsSafeLink(address) || ReaderPattern().IsMatch(parameter.Value)
-            : IsTrackingParameter(parameter.Name);
+            : readers.Contains(parameter.Name);
+
+    /// <summary>Microsoft signs the reader's address in this parameter.</summary>
+    private static bool IsReaderSignature(string name) => name.Equals("sdata", StringComparison.OrdinalIgnoreCase);
+
+    private static bool IsTracking(Uri address, (string Name, string Value, string Whole) parameter) =>
+        NamesReader(address, parameter) || IsReaderSignature(parameter.Name) || IsTrackingParameter(parameter.Name);
 
     private static bool IsTrackingParameter(string name) =>
         tracking.Contains(name)

@@ -7,30 +7,26 @@ namespace NetworkBackend.Html.Converting;
 /// <remarks>A link without tracking keeps its spelling, and so does the text around it.</remarks>
 internal static partial class TypedLinks
 {
-    /// <summary>The parameters in which Outlook, Teams and newsletters name a reader, also inside a redirect.</summary>
+    /// <summary>A text without these has no link that names a reader, not even inside a redirect.</summary>
     private static readonly SearchValues<string> readerParameters = SearchValues.Create(
-        ["data=", "data%3D", "ovuser=", "ovuser%3D", "mc_eid=", "mc_eid%3D", "ml_subscriber="],
+        ["data=", "data%3D", "ovuser", "mc_eid", "ml_subscriber"],
         StringComparison.OrdinalIgnoreCase
     );
 
-    /// <param name="isKept">True for a link that must stay as it is written; null to clean all.</param>
-    public static string Clean(string text, Func<string, bool>? isKept = null)
+    /// <summary>Removes all tracking, for pasted text.</summary>
+    public static string Clean(string text) => ReplaceLinks(text, WithoutTracking);
+
+    /// <summary>Removes only what names a reader.</summary>
+    public static string RemoveReaders(string text) =>
+        text.AsSpan().ContainsAny(readerParameters) ? ReplaceLinks(text, LinkCleaner.RemoveReader) : text;
+
+    /// <param name="replace">Gets a complete address; returns null if the link stays as it is written.</param>
+    private static string ReplaceLinks(string text, Func<string, string?> replace)
     {
-        return string.Join('|', SplitAtCellBorders(text).Select(cell => LinkPattern().Replace(cell, CleanLink)));
+        return string.Join('|', SplitAtCellBorders(text).Select(cell => LinkPattern().Replace(cell, ReplaceLink)));
 
-        string CleanLink(Match link)
-        {
-            var clean = WithoutTracking(link.Value);
-            return clean is null || isKept?.Invoke(link.Value) == true ? link.Value : clean;
-        }
-    }
-
-    /// <summary>Cleans only the links that can hold a reader's address.</summary>
-    public static string RemoveReaders(string text)
-    {
-        return MayHoldReader(text) ? Clean(text, isKept: link => !MayHoldReader(link)) : text;
-
-        static bool MayHoldReader(string written) => written.AsSpan().ContainsAny(readerParameters);
+        string ReplaceLink(Match link) =>
+            replace(AddressOf(link.Value)) is { } target ? EscapeUnpairedBrackets(target) : link.Value;
     }
 
     /// <summary>Outside of tables, a bar can be part of any link.</summary>
@@ -48,17 +44,16 @@ internal static partial class TypedLinks
     }
 
     /// <summary>Null if the link has no tracking.</summary>
-    private static string? WithoutTracking(string written)
+    private static string? WithoutTracking(string address) =>
+        LinkCleaner.HasTracking(address) ? LinkCleaner.ResolveWithoutTracking(address, baseUrl: null) : null;
+
+    private static string AddressOf(string written)
     {
         var hasScheme =
             written.StartsWith("http://", StringComparison.OrdinalIgnoreCase)
             || written.StartsWith("https://", StringComparison.OrdinalIgnoreCase);
         var complete = hasScheme ? written : $"https://{written}";
-        var address = MarkdownEscapePattern().Replace(complete, "").Replace("&amp;", "&", StringComparison.Ordinal);
-        var target = LinkCleaner.HasTracking(address)
-            ? LinkCleaner.ResolveWithoutTracking(address, baseUrl: null)
-            : null;
-        return target is null ? null : EscapeUnpairedBrackets(target);
+        return MarkdownEscapePattern().Replace(complete, "").Replace("&amp;", "&", StringComparison.Ordinal);
     }
 
     /// <summary>Such a bracket would end the link or the footnote around the address.</summary>

@@ -37,6 +37,13 @@ public interface IActivityReporting : IGrainWithStringKey
     Task<Outcome<ActivityView>> SaveReport(Command command, ReportStep report, CancellationToken cancellation);
 
     /// <summary>
+    /// Returns the names that the caller may read in the list of participants now, for the desk's question about a
+    /// report. Empty for all other callers.
+    /// </summary>
+    [Alias("list-participant-names")]
+    Task<ImmutableArray<string>> ListParticipantNames(Caller by, CancellationToken cancellation);
+
+    /// <summary>
     /// Returns the number of participants from each organisation, until that is erased. For organisers.
     /// </summary>
     [Alias("count-participants-by-organisation")]

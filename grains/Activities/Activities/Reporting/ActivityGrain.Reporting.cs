@@ -1,4 +1,5 @@
 using NetworkBackend.Minutes;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
@@ -31,6 +32,18 @@ internal sealed partial class ActivityGrain : IActivityReporting
             : ExecuteAsOrganiser(command, Decide, cancellation);
 
         Decision<ActivityEvent> Decide(Activity activity) => activity.SaveReport(command.By, report, Clock.Now());
+    }
+
+    public async Task<ImmutableArray<string>> ListParticipantNames(Caller by, CancellationToken cancellation)
+    {
+        await Read(cancellation);
+        if (!by.MayReadRegistrations())
+        {
+            return [];
+        }
+
+        var listed = await Participants.Views.List(by, state: null, after: null, int.MaxValue, cancellation);
+        return listed.Succeeded ? [.. listed.Value.Select(it => it.Details?.Name).OfType<string>()] : [];
     }
 
     public Task<Outcome<ImmutableArray<OriginCount>>> ListParticipantCountsByOrganisation(

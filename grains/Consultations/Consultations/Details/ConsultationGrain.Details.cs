@@ -102,7 +102,9 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         }
 
         var sections = prepared.Value;
-        var scanned = await Task.WhenAll(sections.Select(it => findings.ScanForSaving(Id, it.Section, it.Text.Body)));
+        var scanned = await Task.WhenAll(
+            sections.Select(it => findings.ScanForSaving(Id, it.Section, it.Text.Body, ReplacedFindings.None))
+        );
         FirstDraft draft = new([.. scanned], [.. sections.Select(it => it.Text)], message?.Value);
         return await Execute(
             command,

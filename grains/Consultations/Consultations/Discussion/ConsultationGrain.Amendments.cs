@@ -221,12 +221,13 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
             return refusal;
         }
 
-        return rebased is { MergedSection: { } section, MergedText: { } text }
-            ? rebased with
-            {
-                MergedSection = await findings.ScanForSaving(Id, section, text.Body),
-            }
-            : rebased;
+        if (rebased is not { MergedSection: { } section, MergedText: { } text })
+        {
+            return rebased;
+        }
+
+        var replaced = await ScanCurrentSection(open.Section, cancellation);
+        return rebased with { MergedSection = await findings.ScanForSaving(Id, section, text.Body, replaced) };
     }
 
     private Task<AmendmentWithDiff> BuildViewOfNewAmendment(

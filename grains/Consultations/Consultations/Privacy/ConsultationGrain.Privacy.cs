@@ -67,8 +67,15 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
         var coordinates = await IsNationalCoordinator(by, cancellation);
         var asSaved = (SectionText)CommandTexts.Map(text, TypedLinks.RemoveReaders)!;
         var prepared = ResponseTexts.PrepareSection(number, asSaved);
-        return consultation.CheckCanPreviewSection(by, coordinates)
-            ?? await prepared.Then(it => FindingViewsOf(consultation, by).PreviewSection(it.Section, it.Text.Body));
+        if (consultation.CheckCanPreviewSection(by, coordinates) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var replaced = await ScanCurrentSection(number, cancellation);
+        return await prepared.Then(it =>
+            FindingViewsOf(consultation, by).PreviewSection(it.Section, it.Text.Body, replaced)
+        );
     }
 
     public async Task<Outcome<ImmutableArray<FindingView>>> PreviewPersonalDataInStatement(
@@ -81,7 +88,13 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
         var (consultation, _) = await Read(cancellation);
         var text = ResponseTexts.NormaliseTextForStorage(TypedLinks.RemoveReaders(statement));
         var refusal = consultation.CheckCanReadResponse(by) ?? JointResponse.CheckCanPreviewStatement(by, party);
-        return refusal ?? await text.Then(it => FindingViewsOf(consultation, by).PreviewStatement(party, it.Body));
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var replaced = await ScanCurrentStatement(party, cancellation);
+        return await text.Then(it => FindingViewsOf(consultation, by).PreviewStatement(party, it.Body, replaced));
     }
 
     public async Task<ImmutableArray<SearchablePart>> ListSearchableParts(Caller by, CancellationToken cancellation)
@@ -96,6 +109,30 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
         return consultation.CheckCanRead(by) is null
             ? await textParts.Search(by, words, cancellation)
             : new(HasAllWords: false, Parts: []);
+    }
+
+    private async Task<ReplacedFindings> ScanCurrentSection(int number, CancellationToken cancellation)
+    {
+        if (Committed.Response.Sections.FirstOrDefault(it => it.Number == number) is not { } section)
+        {
+            return ReplacedFindings.None;
+        }
+
+        var body = await texts.ReadText(section.Stored, cancellation);
+        var found = await findings.ScanInBackground(Id, section, body);
+        return new(found, Committed.Response.ConfirmedFindings);
+    }
+
+    private async Task<ReplacedFindings> ScanCurrentStatement(OrganisationId party, CancellationToken cancellation)
+    {
+        if (Committed.Response.FindVerdictOf(party)?.TextHash is not { } hash)
+        {
+            return ReplacedFindings.None;
+        }
+
+        var words = await texts.ReadText(hash, cancellation);
+        var found = await findings.ScanInBackground(Id, party, words);
+        return new(found, Committed.Response.ConfirmedFindings);
     }
 
     private FindingViews FindingViewsOf(Consultation state, Caller by) =>

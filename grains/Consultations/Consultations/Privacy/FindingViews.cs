@@ -49,11 +49,17 @@ internal sealed class FindingViews(
         return [.. views];
     }
 
-    public async Task<ImmutableArray<FindingView>> PreviewSection(Section section, string text) =>
-        ToUnconfirmedViews(await findings.ScanUnsavedText(id, section, text), section, party: null);
+    public async Task<ImmutableArray<FindingView>> PreviewSection(
+        Section section,
+        string text,
+        ReplacedFindings replaced
+    ) => ToUnconfirmedViews(await findings.ScanInBackground(id, section, text), replaced, section, party: null);
 
-    public async Task<ImmutableArray<FindingView>> PreviewStatement(OrganisationId party, string words) =>
-        ToUnconfirmedViews(await findings.ScanUnsavedText(id, party, words), section: null, party);
+    public async Task<ImmutableArray<FindingView>> PreviewStatement(
+        OrganisationId party,
+        string words,
+        ReplacedFindings replaced
+    ) => ToUnconfirmedViews(await findings.ScanInBackground(id, party, words), replaced, section: null, party);
 
     /// <summary>The passages of all findings in the text that has this one.</summary>
     private async Task<Dictionary<FindingId, FoundPart>> FindPassages(
@@ -93,13 +99,14 @@ internal sealed class FindingViews(
 
     private ImmutableArray<FindingView> ToUnconfirmedViews(
         ImmutableArray<Finding> found,
+        ReplacedFindings replaced,
         Section? section,
         OrganisationId? party
     ) =>
         [
             .. from finding in found.Take(ResponseFindings.MaxPerText)
             let findingId = ResponseFindings.IdOf(finding)
-            where !Response.ConfirmedFindings.Contains(findingId)
+            where !Response.ConfirmedFindings.Contains(findingId) && !replaced.HasConfirmationFor(finding)
             let part = ResponseFindings.PositionOf(finding, section?.Title)
             select new FindingView(
                 Unnumbered,

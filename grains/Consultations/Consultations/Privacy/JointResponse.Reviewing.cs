@@ -63,4 +63,7 @@ internal sealed partial record JointResponse
 
     public static Refusal? CheckCanPreviewStatement(Caller by, OrganisationId party) =>
         by.MayLead(party) ? null : ConsultationRefusals.NotALeader;
+
+    private ImmutableHashSet<FindingId> WithInheritedConfirmations(ImmutableArray<KnownFinding> findings) =>
+        ConfirmedFindings.Union(findings.Where(it => it.InheritsConfirmation).Select(it => it.Id));
 }

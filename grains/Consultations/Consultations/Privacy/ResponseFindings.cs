@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Serialization;
 using NetworkBackend.Formats.PersonalDataDetector;
 using NetworkBackend.PersonalData;
 
@@ -20,7 +21,16 @@ internal interface IFindingsKey
 /// </summary>
 /// <param name="Id">Stable while the same passage is in the same place of the response.</param>
 /// <param name="Kind">The kind of personal data.</param>
-internal sealed record KnownFinding(FindingId Id, FindingKind Kind);
+internal sealed record KnownFinding(FindingId Id, FindingKind Kind)
+{
+    /// <summary>True if it adds nothing to the findings of the text that this one replaced.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsCarriedOver { get; init; }
+
+    /// <summary>True if it adds nothing to the confirmed ones among those, so that it is confirmed too.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool InheritsConfirmation { get; init; }
+}
 
 /// <summary>A finding and its place: a section, or the text of a centre's verdict.</summary>
 internal sealed record PlacedFinding(KnownFinding Finding, int? SectionNumber, OrganisationId? VerdictCentre);
@@ -41,12 +51,16 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
     /// <summary>
     /// Returns the section with its findings. Runs on the thread pool, because a long text takes a while.
     /// </summary>
-    public Task<Section> ScanForSaving(ConsultationId id, Section section, string text) =>
-        Task.Run(() => section with { Findings = ToKnownFindings(Scan(id, section.Number, section.Title, text)) });
+    public Task<Section> ScanForSaving(ConsultationId id, Section section, string text, ReplacedFindings replaced) =>
+        Task.Run(() => section with { Findings = replaced.Compare(Scan(id, section.Number, section.Title, text)) });
 
     /// <summary>The findings in the text of a centre's verdict.</summary>
-    public Task<ImmutableArray<KnownFinding>> ScanForSaving(ConsultationId id, OrganisationId centre, string words) =>
-        Task.Run(() => ToKnownFindings(Scan(id, centre, words)));
+    public Task<ImmutableArray<KnownFinding>> ScanForSaving(
+        ConsultationId id,
+        OrganisationId centre,
+        string words,
+        ReplacedFindings replaced
+    ) => Task.Run(() => replaced.Compare(Scan(id, centre, words)));
 
     /// <summary>
     /// The findings in a section. Positions count from the start of its title, which is followed by an empty line.
@@ -58,12 +72,12 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
     public ImmutableArray<Finding> Scan(ConsultationId id, OrganisationId centre, string words) =>
         ScanWithPlaceKey(words, $"{id}/words/{centre}");
 
-    /// <summary>The findings in a section that is not saved yet.</summary>
-    public Task<ImmutableArray<Finding>> ScanUnsavedText(ConsultationId id, Section section, string text) =>
+    /// <summary>The findings in a section, scanned on the thread pool.</summary>
+    public Task<ImmutableArray<Finding>> ScanInBackground(ConsultationId id, Section section, string text) =>
         Task.Run(() => Scan(id, section.Number, section.Title, text));
 
-    /// <summary>The findings in a statement that is not saved yet.</summary>
-    public Task<ImmutableArray<Finding>> ScanUnsavedText(ConsultationId id, OrganisationId centre, string words) =>
+    /// <summary>The findings in a statement, scanned on the thread pool.</summary>
+    public Task<ImmutableArray<Finding>> ScanInBackground(ConsultationId id, OrganisationId centre, string words) =>
         Task.Run(() => Scan(id, centre, words));
 
     /// <summary>The position of a finding in its title or text. A statement has no title.</summary>
@@ -91,7 +105,4 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
     /// </summary>
     private ImmutableArray<Finding> ScanWithPlaceKey(string text, string place) =>
         PersonalDataCheck.Scan(text, HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes(place)));
-
-    private static ImmutableArray<KnownFinding> ToKnownFindings(ImmutableArray<Finding> findings) =>
-        [.. findings.Select(it => new KnownFinding(IdOf(it), it.Kind))];
 }

@@ -24,7 +24,8 @@ internal sealed partial class ConsultationGrain : IConsultationSections
         }
 
         var (section, storedText) = prepared.Value;
-        var scanned = await findings.ScanForSaving(Id, section, storedText.Body);
+        var replaced = await ScanCurrentSection(number, cancellation);
+        var scanned = await findings.ScanForSaving(Id, section, storedText.Body, replaced);
         SectionEdit requested = new(basedOn, text, scanned, storedText);
         var edit = await SectionsOf(Committed).AddHistory(requested, cancellation);
         var outcome = await Execute(

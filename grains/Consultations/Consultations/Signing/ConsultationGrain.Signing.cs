@@ -102,7 +102,8 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
         // Stored texts are salted. An unchanged statement keeps its hash, so that a repeated verdict changes nothing.
         var earlierHash = Committed.Response.FindVerdictOf(centre)?.TextHash;
         var isUnchanged = earlierHash is not null && await texts.ReadText(earlierHash, cancellation) == text.Body;
-        var found = await findings.ScanForSaving(Id, centre, text.Body);
+        var replaced = await ScanCurrentStatement(centre, cancellation);
+        var found = await findings.ScanForSaving(Id, centre, text.Body, replaced);
         return isUnchanged
             ? new(text.Body, earlierHash!, found, NewText: null)
             : new(text.Body, text.Hash, found, ConsultationSearch.WithTerms(text));

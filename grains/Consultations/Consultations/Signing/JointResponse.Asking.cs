@@ -91,7 +91,8 @@ internal sealed partial record JointResponse
             return ConsultationRefusals.NothingWritten;
         }
 
-        if (writtenSection.Findings.Select(it => it.Id).Except(ConfirmedFindings).Except(confirmed).Any())
+        var added = writtenSection.Findings.Where(it => !it.IsCarriedOver);
+        if (added.Select(it => it.Id).Except(ConfirmedFindings).Except(confirmed).Any())
         {
             return ConsultationRefusals.FindingsInCorrection;
         }

@@ -210,8 +210,9 @@ internal static partial class AttendeeLists
     [GeneratedRegex(@"[\p{L}\d][^\r\n]{0,200}")]
     private static partial Regex FirstLinePattern();
 
+    /// <summary>A single letter before it makes no compound, as in "Agata".</summary>
     [GeneratedRegex(
-        @"(?:stasjon|terminal|plass|parkering|inngang|resepsjon|torg|gate|gata"
+        @"(?:stasjon|terminal|plass|parkering|inngang|resepsjon|torg|(?<!\b\p{L})gat[ae]"
             + @"|huset|bibliotek|kirke|kyrkje| kai| brygge)(?:e?[nt])?\b",
         RegexOptions.IgnoreCase
     )]

@@ -14,6 +14,10 @@ internal sealed class HealthInSentence(Sentence sentence, string known, bool isN
 
     public string SentenceCanonicalForm => known;
 
+    /// <summary>All the health-related words.</summary>
+    public IReadOnlySet<string> Words =>
+        field ??= _any.Value.Select(it => sentence.Words[it].Text).ToHashSet(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>
     /// The health-related word closest to a name. For a person with a title or office, only words about somebody's own
     /// health count.

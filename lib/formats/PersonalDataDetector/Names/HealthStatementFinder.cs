@@ -15,8 +15,12 @@ internal readonly record struct HealthStatement(
 
 /// <summary>
 /// Finds a person's name in the same sentence as a health-related word, or in the sentence before one that begins with
-/// a pronoun. The id of a finding depends on the whole sentence, so any other word in it creates a new finding.
+/// a pronoun.
 /// </summary>
+/// <remarks>
+/// The id of a finding depends on the whole sentence. Confirmations store it, so it must stay as it is.
+/// <see cref="KnownPassages"/> tells whether a changed sentence says anything new.
+/// </remarks>
 internal static class HealthStatementFinder
 {
     private static readonly HashSet<string> pronouns = new(StringComparer.OrdinalIgnoreCase)
@@ -60,7 +64,7 @@ internal static class HealthStatementFinder
 
             if (open is { } whole)
             {
-                yield return new(whole.Statement, whole.Names.ToImmutable());
+                yield return CreateStatement(whole.Statement, whole.Names.ToImmutable());
             }
 
             var names = ImmutableArray.CreateBuilder<PossibleFinding>();
@@ -70,9 +74,12 @@ internal static class HealthStatementFinder
 
         if (open is { } last)
         {
-            yield return new(last.Statement, last.Names.ToImmutable());
+            yield return CreateStatement(last.Statement, last.Names.ToImmutable());
         }
     }
+
+    private static HealthStatement CreateStatement(PossibleFinding whole, ImmutableArray<PossibleFinding> names) =>
+        new(whole with { Mentions = [.. names.SelectMany(it => it.Mentions)] }, names);
 
     private static IEnumerable<(PossibleFinding Statement, PossibleFinding Name)> FindUnmergedStatements(
         string text,
@@ -88,17 +95,20 @@ internal static class HealthStatementFinder
                 && sentence.Words.FirstOrDefault(HealthWords.IsAboutOwnHealth) is { Text: not null } ownWord
             )
             {
+                var ownWords = sentence.Words.Where(HealthWords.IsAboutOwnHealth).Select(it => it.Text);
                 yield return CreateFindings(
                     text,
                     before.Name,
                     ownWord,
+                    ownWords.ToHashSet(StringComparer.OrdinalIgnoreCase),
                     HashOf(text[before.In.Words[0].From..sentence.Words[^1].To])
                 );
             }
 
             Word? last = null;
             HealthInSentence? health = null;
-            foreach (var personName in PersonNames.FindIn(text, sentence))
+            var personNames = PersonNames.FindAmbiguousSubject(sentence).Concat(PersonNames.FindIn(text, sentence));
+            foreach (var personName in personNames)
             {
                 Word name = new(
                     sentence.Words[personName.FirstWordIndex].From,
@@ -109,7 +119,7 @@ internal static class HealthStatementFinder
                 health ??= new(sentence, HashOf(text[sentence.Words[0].From..sentence.Words[^1].To]), isNews);
                 if (health.NearestHealthWord(personName) is { } nearest)
                 {
-                    yield return CreateFindings(text, name, nearest, health.SentenceCanonicalForm);
+                    yield return CreateFindings(text, name, nearest, health.Words, health.SentenceCanonicalForm);
                     last = null;
                 }
             }
@@ -122,6 +132,7 @@ internal static class HealthStatementFinder
         string text,
         Word name,
         Word health,
+        IReadOnlySet<string> allHealthWords,
         string known
     )
     {
@@ -136,6 +147,9 @@ internal static class HealthStatementFinder
                 known
             ),
             new(FindingKind.HealthOfAPerson, name.From, name.To, reason, $"{HashOf(name.Text)} {known}")
+            {
+                Mentions = [new(name.Text, allHealthWords)],
+            }
         );
     }
 

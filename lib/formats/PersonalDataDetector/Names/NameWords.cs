@@ -49,6 +49,12 @@ internal static class NameWords
             "Are Bo Dag Even Frank Håp Hell Jo June Ken Klara Liv Live Lill Max Mai May Moa Odd Per Rolf Rosa Rune Rut Siv Sol Stein Stella Storm Tale Tom Tone Une Unn Vera Vår Viljar Inge Sander Line Stig Hans Andre Finn Endre Vilja Gro Gry Inga Inna Brage Saga Said"
         );
 
+    /// <summary>Verbs that make the word before them a subject, as in “Tone er innlagt”.</summary>
+    public static FrozenSet<string> Verbs { get; } =
+        CreateSet(
+            "er var har hadde ble blei vart blir fikk fekk får ligger ligg lå låg går gikk gjekk skal må kommer kjem kom sliter slit ruser rusar sprakk"
+        );
+
     /// <summary>Prepositions and conjunctions, which often begin a sentence before a place, and are no names.</summary>
     public static FrozenSet<string> SentenceOpeners { get; } =
         CreateSet(
@@ -104,20 +110,30 @@ internal static class NameWords
     private static readonly string[] institutionEndings =
     [
         "senter", "senteret", "sentra", "sentrene", "forening", "foreningen", "foreininga", "forbund", "forbundet", "direktoratet", "departementet",
-        "tilsynet", "kommune", "kommunen", "nettverk", "nettverket", "sykehus", "sykehuset", "sjukehus", "sjukehuset", "loven", "lova", "lovens", "klinikken",
+        "tilsynet", "kommune", "kommunen", "nettverk", "nettverket", "sykehus", "sykehuset", "sjukehus", "sjukehuset", "loven", "lovens", "klinikken",
         "rådet", "utvalget", "utvalet", "stiftelsen", "misjonen", "komiteen", "nemnda", "nemnd", "ombudet", "konvensjonen", "instituttet", "universitetet",
         "skolen", "skulen", "etaten", "avdelingen", "avdelinga", "partiet", "forskriften", "forskrifta", "meldingen", "meldinga", "planen", "reformen",
         "reforma", "erklæringen", "dommen", "fylke", "regionen", "kontoret", "tinget",
     ];
 
+    // csharpier-ignore
+    /// <summary>Endings of other words, which only contain the letters of an institution's ending.</summary>
+    private static readonly string[] otherEndings =
+    [
+        "området", "sykdommen", "sjukdommen", "barndommen", "ungdommen", "permisjonen", "betinget", "presenter", "produsenter", "sykmeldingen",
+        "sykmeldinga", "sykemeldingen", "sykemeldinga", "sjukmeldinga", "sjukemeldinga",
+    ];
+
     /// <summary>True if the word is part of the name of an organisation, a place, a law or a street.</summary>
     public static bool IsInstitutionWord(string word) =>
-        institutions.Contains(word)
-        || institutionEndings.Any(it => word.EndsWith(it, StringComparison.OrdinalIgnoreCase));
+        institutions.Contains(word) || (HasEnding(word, institutionEndings) && !HasEnding(word, otherEndings));
 
     /// <summary>The same for the word after a name. Some are verbs there, as in "Kari Berg rådet oss".</summary>
     public static bool EndsInstitutionName(string word) =>
-        IsInstitutionWord(word) && word is not ("rådet" or "frarådet" or "tilrådet" or "lova");
+        IsInstitutionWord(word) && word is not ("rådet" or "frarådet" or "tilrådet");
+
+    private static bool HasEnding(string word, string[] endings) =>
+        endings.Any(it => word.EndsWith(it, StringComparison.OrdinalIgnoreCase));
 
     private static FrozenSet<string> CreateSet(string words) =>
         FrozenSet.ToFrozenSet(

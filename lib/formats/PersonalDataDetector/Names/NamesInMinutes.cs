@@ -1,13 +1,8 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.PersonalData;
 
 namespace NetworkBackend.Formats.PersonalDataDetector.Names;
 
 /// <summary>Finds who minutes name: full names, known first names, and every entry of a list of those present.</summary>
-/// <remarks>
-/// Rejected alternative: Comparing the text with the activity's participants. Anybody who can write minutes could then
-/// try names, and learn who is on the list.
-/// </remarks>
 internal static partial class NamesInMinutes
 {
     /// <summary>The names in sentences, and then the entries of lists. The two can overlap.</summary>
@@ -16,9 +11,7 @@ internal static partial class NamesInMinutes
         // The lines of a cell are read as a list with commas. The padding keeps all offsets.
         var text = CellLinePattern().Replace(written, it => ",".PadRight(it.Length));
         var names = LinePattern().Matches(text).SelectMany(FindNames);
-        return names
-            .Concat(AttendeeLists.FindEntries(text))
-            .Select(it => new PossibleFinding(FindingKind.NameOfAPerson, it.From, it.To, "It may be a person's name."));
+        return names.Concat(AttendeeLists.FindEntries(text)).Select(it => PossibleFinding.OfName(text, it.From, it.To));
     }
 
     /// <summary>One line at a time, because the lines of a list would otherwise make one long name.</summary>

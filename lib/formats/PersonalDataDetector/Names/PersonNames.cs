@@ -49,6 +49,20 @@ internal static class PersonNames
         }
     }
 
+    /// <summary>A given name that is also an ordinary word, if it begins the sentence and a verb follows.</summary>
+    public static IEnumerable<PersonName> FindAmbiguousSubject(Sentence sentence)
+    {
+        if (sentence.Words is not [{ Text: var subject and not "Andre" }, var verb, ..])
+        {
+            yield break;
+        }
+
+        if (NameWords.AlsoWords.Contains(subject) && IsGivenName(subject) && NameWords.Verbs.Contains(verb.Text))
+        {
+            yield return new(FirstWordIndex: 0, LastWordIndex: 0, HasTitleOrOffice: false);
+        }
+    }
+
     /// <summary>The last of several consecutive capitalised words.</summary>
     private static int LastCapitalisedIndex(string text, IReadOnlyList<Word> words, int first)
     {
@@ -124,7 +138,7 @@ internal static class PersonNames
         )
         || NeighbouringWords.HasWordAfter(text, words[last].To, "(19", "(20", "m.fl", "mfl", "et al");
 
-    private static bool AreAdjacent(string text, Word one, Word next) =>
+    public static bool AreAdjacent(string text, Word one, Word next) =>
         next.From - one.To == 1
             ? char.IsWhiteSpace(text[one.To])
             : one.IsInitial && next.From - one.To == 2 && text[one.To] == '.';

@@ -121,6 +121,16 @@ public sealed class ReviewingAReport(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task a_program_can_remove_one_of_two_names_from_a_public_statement()
+    {
+        await WriteMinutes("Torunn Vik og Per Holm har vært innlagt.").IsStatus(201);
+        var finding = Assert.Single((await _program.Get($"{Path}/findings")).Items).GetProperty("id");
+        await Report(await gateway.CreatePersonFor(_centre, "editor"), $"{finding}").IsStatus(200);
+
+        await WriteMinutes("Per har vært innlagt.", replacesFirst: true).IsStatus(200);
+    }
+
+    [Fact]
     public async Task only_organisers_read_findings_or_cause_the_task()
     {
         await WriteMinutes(Present).IsStatus(201);

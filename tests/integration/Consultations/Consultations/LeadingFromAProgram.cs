@@ -144,6 +144,33 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal(before.Text("hash"), (await _lead.Get(sectionPath)).Text("hash"));
     }
 
+    [Fact]
+    public async Task removing_a_name_from_a_confirmed_section_or_statement_needs_no_new_confirmation()
+    {
+        const string AboutTwo = "Torunn Vik og Per Holm har vært innlagt.";
+        const string AboutOne = "Per Holm har vært innlagt.";
+        var person = await gateway.CreatePersonFor(_leadId, "editor");
+        var openFindings = async () => (await _lead.Get($"{Response}/findings?confirmed=false").IsStatus(200)).Items;
+        await Begin(AboutTwo).IsStatus(201);
+        await ConfirmTheOpenFinding();
+        await _lead.Post($"{Response}/signing", null).IsStatus(200);
+        await Answer(_party, _partyId, "dissent", AboutTwo);
+        await ConfirmTheOpenFinding();
+
+        await Answer(_party, _partyId, "dissent", AboutOne);
+        var sectionPath = $"{Response}/sections/1";
+        var version = (await _lead.Get(sectionPath)).Header("ETag")!;
+        await _lead.Put(sectionPath, new { title = "Svar", text = AboutOne }, ("If-Match", version)).IsStatus(200);
+
+        Assert.Empty(await openFindings());
+
+        async Task ConfirmTheOpenFinding()
+        {
+            var finding = Assert.Single(await openFindings()).GetProperty("id");
+            await person.Post($"{Response}/findings/{finding}/confirm", null).IsStatus(200);
+        }
+    }
+
     [Theory]
     [InlineData("response", "sign-except", new int[0], true)]
     [InlineData("response", "sign-except", new[] { 2 }, true)]

@@ -101,6 +101,7 @@ public partial class FindingNamesInMinutes
     [InlineData("Oppmøte:\nPå huset: [Hodan], [Yonas]\nDigitalt: [Senait]")]
     [InlineData("Oppmøte: I alt 3: [Hodan], [Yonas], [Senait]")]
     [InlineData("Oppmøte: kl. 18\n\n- [Hodan]\n- [Yonas]"), InlineData("Oppmøte:\n- [Agate]\n- [Hodan]\n- [Yonas]")]
+    [InlineData("Oppmøte: [Agate], [Hodan]")]
     public void a_list_of_those_who_came_is_told_apart_from_a_meeting_point(string marked) =>
         Assert.Equal(NamesIn(marked), FindIn(marked));
 
@@ -189,7 +190,7 @@ public partial class FindingNamesInMinutes
         Assert.Equal(NamesIn(marked), FindIn(marked));
 
     [Theory]
-    [InlineData("«Jeg sprakk i jula», sa [Gaute]."), InlineData("[Frida] fortalte om vinteren.")]
+    [InlineData("«Jeg gruet meg til jula», sa [Gaute]."), InlineData("[Frida] fortalte om vinteren.")]
     [InlineData("Etterpå meinte [Odd] at det held."), InlineData("Kommunen sa nei. Alle fortalte litt.")]
     [InlineData("[Siv]: «Jeg gruet meg.»"), InlineData("«Dette reddet meg» – [Geir]")]
     [InlineData("\"Fint opplegg\" ([Lene], 34)")]

@@ -210,6 +210,10 @@ public class FindingNumbers(ITestOutputHelper output)
     public void a_number_labelled_as_an_account_is_reported_as_a_bank_account(string called) =>
         Assert.Equal(FindingKind.BankAccount, Assert.Single(Run($"{called} {MadeUp.HelpNumber(9)}")).Kind);
 
+    [Theory]
+    [InlineData("Vi mobiliserer 2999 8877"), InlineData("Mobilitet 299 98877")]
+    public void a_word_that_only_begins_like_a_label_makes_no_phone_number(string text) => Assert.Empty(Run(text));
+
     [Fact]
     public void two_adjacent_phone_numbers_give_two_findings() =>
         Assert.Equal(["29 99 88 77", "20 00 12 34"], Run("Ring 29 99 88 77, 20 00 12 34.").Select(it => it.Excerpt));

@@ -47,6 +47,10 @@ public class KnowingAFindingAgain
     }
 
     [Fact]
+    public void a_health_finding_has_the_id_under_which_earlier_releases_stored_its_confirmation() =>
+        Assert.Equal(["cf73587b5bfe0b301fb66c7c58bd6d23"], Ids("Nora Fjellheimsen ble innlagt i mai."));
+
+    [Fact]
     public void another_secret_gives_different_finding_ids() =>
         Assert.Empty(Ids(Text).Intersect(PersonalDataCheck.Scan(Text, [9]).Select(it => it.Id)));
 

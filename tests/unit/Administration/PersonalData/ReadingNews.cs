@@ -48,6 +48,13 @@ public class ReadingNews
         "Her blir det yoga for deg som sliter med søvn, med Eli.",
         "Senteret har fått musikkterapeut: Erik Moe har åpent for alle.",
         "Kari Lund har kurs i angstmestring hver uke.",
+        "Kari Lund har bekreftet at hun kommer på torsdag.",
+        "Anne Berg leder sangstunden hver fredag.",
+        "Ola Vik har malt inngangstrappa.",
+        "Nils Moe fikk årets største fangst.",
+        "Andre har angst.",
+        "Kari Lund fra Sykehuset Innlandet holder foredrag.",
+        "Kari har rusletur og film på storskjerm.",
     ];
 
     private static readonly string[] statements =
@@ -69,10 +76,20 @@ public class ReadingNews
         "Kari får hjelp mot angsten.",
         "Per Olsen, som har vært i behandling for rus, blir med i styret.",
         "Ola er under tvang på sykehuset.",
+        "Tone er innlagt.",
+        "Kari ligger på sykehus.",
+        "Jon har sprukket.",
+        "Siv ligg på sjukehuset.",
+        "Odd sprakk i helga.",
+        "Liv er sykemeldt.",
+        "Per er på legevakta.",
+        "Daglig leder Kari er på sykehus.",
+        "Olga Pavlova er innlagt.",
+        "I fjor fikk Kari sykdommen.",
     ];
 
     [Fact]
-    public void naming_the_speaker_of_a_talk_or_course_raises_no_question() =>
+    public void naming_a_speaker_or_a_helper_raises_no_question() =>
         Assert.DoesNotContain(announcements, it => IsAskedAbout(it));
 
     [Fact]

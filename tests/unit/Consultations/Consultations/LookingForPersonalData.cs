@@ -8,6 +8,8 @@ namespace NetworkBackend.Tests.Consultations;
 public class LookingForPersonalData
 {
     private const string Called = "Ring 22 33 44 55.";
+    private const string AboutTwo = "Torunn Vik og Per Holm har vært innlagt.";
+    private const string AboutOne = "Per Holm har vært innlagt.";
     private static readonly Consultation found = Begun.After(Begun.Write(Kbt, 1, Called));
     private static readonly FindingId finding = found.Response.Sections[0].Findings.Single().Id;
 
@@ -176,6 +178,39 @@ public class LookingForPersonalData
             .After(Signing.Judge(dissent, Called))
             .After(it => it.Reopen(WorkContext(Editor(Kbt)), "Uenighet", "hash"));
         Assert.Equal(ResponseState.Signing, reopened.After(Ask(reopened, Person(Kbt))).Response.State);
+    }
+
+    [Fact]
+    public void a_correction_that_removes_a_name_keeps_the_confirmation_and_one_that_adds_a_name_is_refused()
+    {
+        var written = Begun.After(Begun.Write(Kbt, 1, AboutTwo));
+        var signing = written.After(Ask(written, Person(Kbt), written.Response.Sections[0].Findings.Single().Id));
+
+        var corrected = signing.After(Correct(signing, AboutTwo, AboutOne));
+
+        Assert.Null(corrected.Response.CheckSectionFindingsConfirmed());
+        Assert.Equal("response.findings_open", OutcomeCode(Correct(corrected, AboutOne, $"Kari og {AboutOne}")));
+    }
+
+    [Fact]
+    public void a_passage_that_an_earlier_release_missed_holds_no_correction_but_waits_for_a_person()
+    {
+        var missed = Section(1, AboutTwo) with { Findings = [] };
+        var written = Begun.After(it => it.WriteSection(WorkContext(Editor(Kbt)), it.Sections[0].Version, missed));
+        var signing = Sign(written);
+
+        var corrected = signing.After(Correct(signing, AboutTwo, AboutOne));
+
+        Assert.Equal("response.findings_open", OutcomeCode(corrected.Signed(Kbt, Varres, Bikuben).Submit()));
+    }
+
+    /// <summary>Replaces the text of the first section, as the grain does.</summary>
+    private static Decision<ConsultationEvent> Correct(Consultation state, string before, string after)
+    {
+        ConsultationId id = new("con-aaaaaaaaaaaa");
+        ReplacedFindings replaced = new(Findings.Scan(id, 1, "Del 1", before), state.Response.ConfirmedFindings);
+        var section = Section(1, after) with { Findings = replaced.Compare(Findings.Scan(id, 1, "Del 1", after)) };
+        return state.Response.WriteSection(WorkContext(Editor(Kbt)), state.Response.Sections[0].Version, section);
     }
 
     private static Decision<ConsultationEvent> Ask(Consultation state, Caller by, params FindingId[] confirmed) =>

@@ -87,7 +87,19 @@ public class CleaningTypedLinks
         Assert.Equal(typed, TypedLinks.Clean(typed));
 
     [Theory]
+    [InlineData("http://kurs.example/skjema?formdata=1&pk_id=77&spm=3")]
+    [InlineData("https://kurs.example/?data=1&utm_source=brev"), InlineData("kurs.example/?metadata=ja&fbclid=x")]
+    [InlineData("https://kurs.example/?sdata=2&data=05|02|2027"), InlineData("https://kurs.example/?q=ovuser&spm=3")]
+    [InlineData("https://www.google.com/url?q=https%3A%2F%2Fkurs.example%2F%3Fformdata%3D1")]
+    public void a_link_that_names_no_reader_keeps_every_character(string typed) =>
+        Assert.Equal(typed, TypedLinks.RemoveReaders(typed));
+
+    [Theory]
     [InlineData(Wrapped, "https://kurs.example/a")]
+    [InlineData($"https://{Wrapper}%3Fpk_id%3D77%26spm%3D3{Reader}", "https://kurs.example/a?pk_id=77&spm=3")]
+    [InlineData($"https://{Host}/?url=mailto%3Apost%40kurs.example{Reader}", "mailto:post@kurs.example")]
+    [InlineData("https://kurs.example/?mc_cid=1&mc_eid=4f2a&spm=3#a", "https://kurs.example/?mc_cid=1&spm=3#a")]
+    [InlineData("https://kurs.example/?ml_subscriber=1&ml_subscriber_hash=b&eav=2", "https://kurs.example/?eav=2")]
     [InlineData("https://x.sharepoint.com/K?e=1&ovuser=a1%2Ctone%40post.example", "https://x.sharepoint.com/K?e=1")]
     [InlineData("https://kurs.example/a?mc_eid=4f2a", "https://kurs.example/a")]
     [InlineData("https://x.sharepoint.com/K?e=1&XSDATA=MDV8", "https://x.sharepoint.com/K?e=1")]
@@ -95,7 +107,7 @@ public class CleaningTypedLinks
         "https://l.facebook.com/l.php?u=https%3A%2F%2Fkurs.example%2Fa%3Fdata%3D05%257C02%257Ctone%2540post.example",
         "https://kurs.example/a"
     )]
-    public void removing_readers_leaves_the_other_links_as_they_are(string typed, string expected)
+    public void removing_readers_leaves_other_parameters_and_links_as_they_are(string typed, string expected)
     {
         const string Campaign = "https://kurs.example/b?utm_source=brev";
 

@@ -17,6 +17,9 @@ internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer render
     )
     {
         ImmutableArray<string> confirmed = [.. PersonalDataQuestion.ReadConfirmedIds(request.SubmittedFields)];
+        var participants = form.ReportedActivity is { } activity
+            ? await grains.Activity(activity).ListParticipantNames(request.By, cancellation)
+            : [];
         var findings = await grains.PublicationCheck.ListFindings(
             new PublicationTexts(
                 request.Organisation,
@@ -27,6 +30,7 @@ internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer render
             {
                 FindsNames = form.AsksAboutPersonNames,
                 FindsOnlyInLinks = form.AsksOnlyAboutLinks,
+                ParticipantNames = participants,
             },
             cancellation
         );

@@ -1,3 +1,4 @@
+using NetworkBackend.Activities;
 using NetworkBackend.Html.Converting;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
@@ -20,6 +21,9 @@ internal sealed record TextsToPublish(ImmutableArray<PublicText> Texts, Immutabl
     /// True for texts that say what happened at an activity: that somebody came is health information.
     /// </summary>
     public bool AsksAboutPersonNames { get; init; }
+
+    /// <summary>The activity whose participants' names are asked about, if the writer may read its list.</summary>
+    public ActivityId? ReportedActivity { get; init; }
 
     /// <summary>True for a joint text, whose own findings cover all but the encoded addresses of links.</summary>
     public bool AsksOnlyAboutLinks { get; init; }

@@ -196,7 +196,7 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
         }
 
         var texts = TextsToPublish.FromFormTexts([.. await ReadTexts(text.CurrentVersion)], await ReadTexts(number));
-        return texts with { AsksAboutPersonNames = text.AsksAboutNames };
+        return texts with { AsksAboutPersonNames = text.AsksAboutNames, ReportedActivity = text.ReportedActivity };
 
         async Task<IEnumerable<string>> ReadTexts(long version) =>
             (await text.ReadVersion(version))?.Fields.Select(field => field.DisplayValue) ?? [];

@@ -1,3 +1,4 @@
+using NetworkBackend.Activities;
 using NetworkBackend.Versions;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -57,6 +58,9 @@ internal sealed record VersionedText(string Title, string DeskPageUrl, long Curr
 
     /// <inheritdoc cref="PersonalData.TextsToPublish.AsksAboutPersonNames"/>
     public bool AsksAboutNames { get; init; }
+
+    /// <inheritdoc cref="PersonalData.TextsToPublish.ReportedActivity"/>
+    public ActivityId? ReportedActivity { get; init; }
 
     /// <summary>Returns at most so many versions before a number, newest first.</summary>
     public required Func<long, int, Task<IEnumerable<VersionInList>>> ListVersionsBefore { get; init; }

@@ -1,3 +1,4 @@
+using NetworkBackend.Activities;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
 using NetworkBackend.Html.Converting;
@@ -92,6 +93,9 @@ public abstract class Form
 
     /// <inheritdoc cref="TextsToPublish.AsksAboutPersonNames"/>
     internal bool AsksAboutPersonNames { get; init; }
+
+    /// <inheritdoc cref="TextsToPublish.ReportedActivity"/>
+    internal ActivityId? ReportedActivity { get; init; }
 
     /// <summary>Stored texts that are not in the form, and become public with it.</summary>
     internal ImmutableArray<PublicText> AlsoPublishedTexts { get; init; } = [];

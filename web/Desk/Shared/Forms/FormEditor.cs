@@ -162,6 +162,7 @@ internal sealed class FormEditor(
         {
             Texts = [.. texts.Texts, .. form.AlsoPublishedTexts],
             AsksAboutPersonNames = form.AsksAboutPersonNames,
+            ReportedActivity = form.ReportedActivity,
         };
         return await gate.AskAboutFindings(sentRequest, texts, cancellation);
     }

@@ -113,6 +113,7 @@ internal sealed class MinutesPages(IGrainFactory grains, PageRenderer renderer, 
             VersionHistoryKey = new(PartVersions.Name, activity.Id.Value, FormatPartIdForUrl(part)),
             IsPublic = activity.State == ActivityState.Reported,
             AsksAboutPersonNames = true,
+            ReportedActivity = activity.Id,
         };
         return form.AddText(PartTextFields.Title, usualTitle.Length > 0 ? words.Title : words.Question, "tittel-tekst")
             .AddText(PartTextFields.Text, words.Text, "tekst-tekst", it =>

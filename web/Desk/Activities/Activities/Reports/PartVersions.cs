@@ -37,6 +37,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
         {
             IsPublic = standing.IsReported,
             AsksAboutNames = true,
+            ReportedActivity = id,
             ListVersionsBefore = async (before, limit) =>
             {
                 var last = (int)Math.Min(before - 1, current.Version);

@@ -58,6 +58,7 @@ internal static class ReportForm
             IsPublishRequest = it => it.PressedButton == ActivityButtons.PublishReport,
             IsPublicAfterRequest = _ => isPublic || publishes,
             AsksAboutPersonNames = true,
+            ReportedActivity = activity.Id,
             AlsoPublishedTexts = publishes ? await ReadGroupWorkTexts(request, activity.Id, cancellation) : [],
         };
         var pools = activity.Allows(ActivityAction.Report) ? activity.Pools : [];
