@@ -61,7 +61,7 @@ internal sealed class PostImporter(
         var isOurs = update is null || update.History.CanBeOverwrittenByExport;
         if (!isOurs)
         {
-            await CompareWithEditedUpdate(update!.Id, text, centre, cancellation);
+            await CompareWithEditedUpdate(update!.Id, text, tags, centre, cancellation);
         }
 
         if (keptUpdate != id && !isOurs)
@@ -192,6 +192,7 @@ internal sealed class PostImporter(
     private Task CompareWithEditedUpdate(
         UpdateId update,
         ImportedText text,
+        ImmutableArray<string> tags,
         OrganisationId centre,
         CancellationToken cancellation
     )
@@ -200,7 +201,7 @@ internal sealed class PostImporter(
         var content = new UpdateContent(
             [new(text.Language, text.Title, text.CleanedText.MarkdownWithAltTexts(text.Title))],
             Topics: [],
-            Tags: [],
+            tags,
             Networks: []
         ).WithPictures(shown.Select(it => new UpdatePicture(site.PictureIdOf(it.Upload, centre), it.Caption)));
         return grains.Update(update).HideIfCutInWordPressExport(content, HasPicturesOf(text), cancellation);

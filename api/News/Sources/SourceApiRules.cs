@@ -20,11 +20,13 @@ internal static class SourceApiRules
             the item's original publication date. If all items of the feed have the same date, the server uses the time
             of import instead.
 
-            - When an item changes at the source, its update gets a new revision with the new text and link. Once a
-              person has edited the text on this server, changes to the text in the feed are no longer applied.
-            - A picture that the source removes or replaces stops being public, even after such an edit, and returns if
-              the source shows it again. Pictures that staff added stay. Once staff have edited the update or erased
-              anything from it, the source adds no picture or caption. A changed or deleted file is not noticed.
+            - When an item changes at the source, its update gets a new revision with the new text, link, sound and
+              films, unless the centre has [taken it over](/docs/manual/api/mirror#take-a-post-over). An excerpt never
+              replaces a whole text, and changes only the title.
+            - A picture that the source removes or replaces stops being public, also in an update that is taken over, and
+              returns if the source shows it again. Pictures that staff added stay. While the update is taken over, and
+              once staff have removed a picture or erased words, the source adds no picture or caption. A changed or
+              deleted file is not noticed.
             - An update is withdrawn while its item has a password. It then returns, unless staff have withdrawn or erased it.
             - If only an item's link changes, the server normally keeps the old link, because some feeds have new links
               at every poll. It does store the new link if the update has been revised but still has its first link. The
@@ -33,7 +35,7 @@ internal static class SourceApiRules
               them](/docs/manual/privacy/requests#erase-a-name-in-a-text).
             - An item that disappears from its source remains published on this server, unless the source is WordPress.
             - A feed of readers' comments stops the source, with the reason `source.only_comments`.
-            - Imported updates cannot be co-published (`409 update.imported_not_joint`).
+            - Imported updates cannot be co-published, unless they came from a WordPress export (`409 update.imported_not_joint`).
             """
         );
 
@@ -45,7 +47,8 @@ internal static class SourceApiRules
             and follow the feed's posts. The feed alone decides which posts arrive.
 
             - A post arrives with its featured image and its other photos, at most 30, each with its caption. If the feed
-              has only a summary, so has the update, unless staff have chosen whole posts at the desk.
+              has only a summary, so has the update, unless staff have chosen whole posts at the desk. An update that is
+              whole stays so.
             - If the API gives raw shortcodes, as with some page builders, the text comes from the feed. For an older
               post, the server reads that post's own feed. Without one, the text ends in "…" before the first code.
             - The server lists the site's posts once a day, when the feed changes, and at `POST /v1/sources/{id}/poll`. It
@@ -108,8 +111,9 @@ internal static class SourceApiRules
 
             - **The post arrives again, by another of the three routes.** It stays one update with one id. Its text comes from
               the mirror if there is one, otherwise from the WordPress import, and otherwise from the source. Even if the text
-              comes from a mirror, the WordPress import adds the post's files, gallery and tags.
-            - **Staff have changed only the post's tags, topics or networks.** The server keeps their changes, and still applies
+              comes from a mirror, the WordPress import adds the post's files, gallery and tags. A source that finds an
+              exported post corrects it, and a later import then changes only its tags.
+            - **Staff have changed only the post's labels, co-publishers or translations.** The server keeps their changes, and still applies
               corrections from the website.
             - **Staff have edited anything else, or erased a part of the post.** No mirror or import overwrites the post. A
               mirror's request returns the result `ignored`.

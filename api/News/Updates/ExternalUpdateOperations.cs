@@ -37,14 +37,16 @@ internal static class ExternalUpdateOperations
         | The same, but it was published and you send `publish: false`. | It stays withdrawn until you send it without that. | `ignored` |
         | A source or the WordPress import has brought it. | You take that update over, and it keeps its id, date, files, gallery, tags, topics and networks. | `changed` |
         | The same, but it is published and you send `publish: false`. | It keeps its content. You can delete it. | `ignored` |
-        | Staff change its tags, topics or networks. | Those that they added stay, and those that they removed stay away. Your corrections still arrive. | `changed` |
+        | Staff change its tags, topics, networks or kind of material. | Those that they added stay, and those that they removed stay away. Your corrections still arrive. | `changed` |
+        | Staff translate it. | Your corrections still arrive. After a new text, the translation waits for staff. | `changed` |
         | Staff edit anything else, or withdraw or erase it. | It is `locked`, and no longer follows your website. You can still delete it, and it then stays withdrawn. | `ignored` |
         | You remove words or a picture that a `locked` update still shows. | It is `withdrawn` until staff have compared the two. | `ignored` |
+        | You remove a file, link or tag from a `locked` update. | It is removed here too, and the update stays public. | `ignored` |
         | Staff have written the same news here. | Their update stays, also if you delete the post. | `ignored` |
 
         An ignored post returns `200`. A post with a text that was erased is ignored too. Changes under `/v1/updates`
-        lock an update just as changes at the desk do. Publishing a draft, deleting a picture or erasing only an earlier
-        revision does not lock it.
+        lock an update just as taking it over at the desk does, until it [follows again](/docs/updates#followOriginal).
+        Publishing a draft, deleting a picture or erasing only an earlier revision does not lock it.
 
         `originalUrl` identifies the post among those that a source or the WordPress import has brought. Relative links
         in the texts are resolved against it. An erasure of earlier texts or pictures also erases it, and it is then not

@@ -45,5 +45,5 @@ internal sealed record ExternalUpdateRequest : UpdateContentRequest
 /// Only a <c>published</c> update is in its feeds. Of a <c>withdrawn</c> one, only a tombstone is public, and a
 /// <c>merged</c> one redirects to another update.
 /// </param>
-/// <param name="Locked">True once staff have edited, withdrawn or erased it.</param>
+/// <param name="Locked">True while staff have taken it over, withdrawn or erased it.</param>
 internal sealed record ExternalUpdateSummaryResponse(string ExternalId, UpdateId Id, UpdateState State, bool Locked);

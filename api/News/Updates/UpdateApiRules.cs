@@ -280,10 +280,25 @@ internal static class UpdateApiRules
         new(
             [UpdateOperations.ReviseUpdate],
             """
-            **Hidden updates.** An imported or mirrored update that does not take its original's changes, as after an edit
-            here, is hidden when the original loses words or a photo that it still shows. It is then `withdrawn`, and its owner gets `changedOriginal` and the
+            **Posts of a website.** A change of more than labels, co-publishers and translations
+            [takes the update over](/docs/manual/api/mirror#take-a-post-over), and `followsOriginal` becomes false. A
+            translation moves to `waitingTranslations` when the original's text changes, and makes the task
+            `update.translation_outdated`. Send a text in its language, or `discardTranslations`.
+
+            **Hidden updates.** An update that does not take its original's changes is hidden when the original loses
+            words or a photo that it still shows. It is then `withdrawn`, and its owner gets `changedOriginal` and the
             task `update.original_changed`. A `PATCH` corrects it. With `comparedOriginal`, it also returns at the same
             address. To keep it away for good, withdraw it.
+            """
+        );
+
+    public static ApiRule FollowingTheOriginalAgain =>
+        new(
+            [UpdateOperations.FollowOriginal],
+            """
+            Read `originalToFollow` first, and send that response's `ETag` as `If-Match`. The update gets this content,
+            and a hidden one is shown again. Its labels and co-publishers stay. An update from which words were erased
+            cannot follow again (`409 update.words_erased`).
             """
         );
 

@@ -33,6 +33,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         group.MapDelete("/{id}/schedule", Unschedule).WithOperation(UpdateOperations.UnscheduleUpdate);
         group.MapPost("/{id}/withdraw", Withdraw).WithOperation(UpdateOperations.WithdrawUpdate);
         group.MapPost("/{id}/merge", MergeIntoOtherUpdate).WithOperation(UpdateOperations.MergeUpdate);
+        group.MapPost("/{id}/follow", FollowOriginal).WithOperation(UpdateOperations.FollowOriginal);
         group.MapPost("/{id}/redactions", Redact).WithOperation(UpdateOperations.RedactUpdate);
         group.MapPost("/{id}/similar", ReviewSimilar).WithOperation(UpdateOperations.ReviewSimilarUpdates);
         group.MapPost("/{id}/consents/{centre}", AnswerInvitation).WithOperation(UpdateOperations.AnswerInvitation);
@@ -262,6 +263,13 @@ internal sealed class UpdateEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) => ToUpdateResult(await grains.Update(id).MergeIntoOwnUpdate(write.Command, write.Body.Into, cancellation));
+
+    private static async Task<ApiResult<UpdateResponse>> FollowOriginal(
+        UpdateId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => ToUpdateResult(await grains.Update(id).FollowOriginal(write.Command, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> Redact(
         UpdateId id,

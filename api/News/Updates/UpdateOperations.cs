@@ -60,6 +60,9 @@ internal static class UpdateOperations
     public static Operation ReadAnswers { get; } = Operation.CreateWrite(
         "readAnswers", "Marks the answers about an update, or its corrections, as read by a centre.", "consents.write")
         .WithAccess(Access.RoleInOrganisationOrOperator(Role.Editor, "the centre that has read them")) with { MayBeGone = true };
+    public static Operation FollowOriginal { get; } = Operation.CreateConditionalWrite(
+        "followOriginal", "Lets an update that the centre has taken over follow its original again.", "updates.publish").WithAccess(editors)
+        with { MayBeGone = true };
     public static Operation MergeUpdate { get; } = Operation.CreateConditionalWrite(
         "mergeUpdate", "Merges an imported update into the centre's own update on the same news, permanently.", "updates.publish").WithAccess(editors)
         with { MayBeGone = true };

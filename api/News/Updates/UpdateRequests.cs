@@ -208,6 +208,9 @@ internal sealed record UpdatePatch : IMergePatch
     /// <summary>The <c>number</c> of <c>changedOriginal</c>, to show a hidden update again with this change.</summary>
     public int? ComparedOriginal { get; init; }
 
+    /// <summary>True to discard the <c>waitingTranslations</c> whose languages are not in <c>texts</c>.</summary>
+    public bool? DiscardTranslations { get; init; }
+
     /// <summary>The kind of material.</summary>
     public MaterialPatch? Material { get; init; }
 
@@ -263,6 +266,7 @@ internal sealed record UpdatePatch : IMergePatch
             OriginalDate = OriginalDateAttribute.Parse(OriginalDate),
             HasNoOriginalDate = OriginalDate is "",
             ComparedOriginal = ComparedOriginal,
+            DiscardsTranslations = DiscardTranslations is true,
             IsNoMaterial = IsMaterial is false,
             KeepsForWhom = Material is { ForWhom: null },
             ErasesOldFiles = EraseOldFiles is true,

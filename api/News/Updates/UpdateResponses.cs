@@ -143,6 +143,20 @@ internal sealed record UpdateResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ChangedOriginalResponse? ChangedOriginal { get; init; }
 
+    /// <summary>
+    /// False if the centre has taken it over. Only for its owner, and only if a source or a mirror sends it.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? FollowsOriginal { get; init; }
+
+    /// <summary>What returns if it follows again. Only for its owner, and only while it can.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OriginalToFollowResponse? OriginalToFollow { get; init; }
+
+    /// <summary>The translations that are not shown, because the original has changed. Only for its owner.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<TextResponse>? WaitingTranslations { get; init; }
+
     /// <summary>The owner's other updates with a text or photo that was erased from it. Only for its owner.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<UpdateId>? SimilarUpdates { get; init; }
@@ -215,6 +229,11 @@ internal sealed record UpdateResponse(
             OriginalUrl = view.Content.OriginalUrl,
             OriginalDate = view.Content.OriginalDate,
             ChangedOriginal = view.ChangedOriginal is { } original ? ChangedOriginalResponse.From(original) : null,
+            FollowsOriginal = view.FollowsOriginal,
+            OriginalToFollow = view.OriginalToFollow is { } content ? OriginalToFollowResponse.From(content) : null,
+            WaitingTranslations = view.WaitingTranslations.IsEmpty
+                ? null
+                : [.. view.WaitingTranslations.Select(TextResponse.From)],
             SimilarUpdates = view.SimilarToReview.IsEmpty ? null : view.SimilarToReview,
             Tag = EntityTag.Of(view.Version, view.Full ? Full : null),
         };

@@ -42,10 +42,13 @@ public sealed record Update(
     public string? OriginalUrl { get; init; }
     public DateTimeOffset? OriginalDate { get; init; }
 
+    /// <summary>False if the centre has taken over a post of its website; null for other updates and readers.</summary>
+    public bool? FollowsOriginal { get; init; }
+
     /// <summary>This and the next two come only from <see cref="ExternalUpdatesClient"/>.</summary>
     public string? ExternalId { get; init; }
 
-    /// <summary>True once staff have edited, withdrawn or erased it.</summary>
+    /// <summary>True while staff have taken it over, withdrawn or erased it.</summary>
     public bool? Locked { get; init; }
 
     /// <summary><c>created</c>, <c>changed</c>, <c>unchanged</c> or <c>ignored</c>.</summary>

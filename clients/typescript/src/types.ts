@@ -168,8 +168,10 @@ export interface Update {
   created: string;
   /** This and the next two come only from `externalUpdates`. */
   externalId?: string;
-  /** True once staff have edited, withdrawn or erased it. */
+  /** True while staff have taken it over, withdrawn or erased it. */
   locked?: boolean;
+  /** False if the centre has taken over a post of its website. Only for its owner. */
+  followsOriginal?: boolean;
   result?: Open<"created" | "changed" | "unchanged" | "ignored">;
   publishAt?: string;
   published: string | null;

@@ -80,6 +80,7 @@ public static class TaskKinds
         new(TaskTypes.CalendarReview, TaskGroup.Work, TaskPage.Calendar, ClearedBy.Person, MailedTo.Staff),
         new(TaskTypes.CalendarFailing, TaskGroup.Work, TaskPage.Calendar, ClearedBy.Person, MailedTo.Staff),
         new(TaskTypes.StatementErased, TaskGroup.Notice, TaskPage.Item, ClearedBy.Person, MailedTo.Centre),
+        new(TaskTypes.TranslationOutdated, TaskGroup.Work, TaskPage.Item, ClearedBy.Anyone, MailedTo.Staff),
     ];
 
     private static readonly ImmutableDictionary<string, TaskKind> byType = All.ToImmutableDictionary(it => it.Type);

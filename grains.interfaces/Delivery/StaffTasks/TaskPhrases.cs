@@ -344,6 +344,10 @@ public sealed class TaskPhrases(string language)
             "En sak er skjult. Sammenlign den med originalen",
             "Ei sak er skjult. Samanlikn henne med originalen",
             "Compare a hidden update with its original"],
+        TaskTypes.TranslationOutdated => this[
+            "En sak er endret på nettsiden deres. Rett oversettelsen",
+            "Ei sak er endra på nettsida dykkar. Rett omsetjinga",
+            "An update has changed on your website. Correct its translation"],
         TaskTypes.SimilarUpdates => this[
             "Noe dere har slettet, står også i andre saker. Se over dem",
             "Noko de har sletta, står òg i andre saker. Sjå over dei",

@@ -346,6 +346,9 @@ public static class TaskTypes
     /// <summary>Compare a hidden update with its original, which has lost words or a photo.</summary>
     public const string OriginalChanged = "update.original_changed";
 
+    /// <summary>Correct or discard a translation that is not shown, because its original has changed.</summary>
+    public const string TranslationOutdated = "update.translation_outdated";
+
     /// <summary>Erase or keep the updates that have a text or photo which was erased from another one.</summary>
     public const string SimilarUpdates = "update.similar";
 

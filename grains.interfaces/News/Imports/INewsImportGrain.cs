@@ -66,11 +66,12 @@ public interface INewsImportGrain : IGrainWithStringKey
     Task<bool> WithdrawExportedPost(UpdateId update, CancellationToken cancellation);
 
     /// <summary>
-    /// Compares the update of an exported post with what its website has now. Idempotent. Only the centre's sources
-    /// call it.
+    /// Lets the update of an exported post follow a source that lists it. Idempotent. Only the centre's sources call it.
     /// </summary>
-    [Alias("follow-exported-post")]
-    Task FollowExportedPost(UpdateId update, LiveOriginal post, CancellationToken cancellation);
+    /// <param name="key">The key of the post's items from now on. Nothing happens if another update has it.</param>
+    /// <param name="link">The post's URL.</param>
+    [Alias("attach-source")]
+    Task AttachSource(UpdateId update, SourceId source, string key, string link, CancellationToken cancellation);
 
     /// <summary>
     /// Merges imported updates into updates that the centre has since published itself with the same content.
@@ -110,9 +111,9 @@ public sealed partial record IncomingItem(
     PictureId? Picture = null
 )
 {
-    /// <summary>The sound and films of a new update.</summary>
+    /// <inheritdoc cref="ImportedNews.Media"/>
     [Id(0)]
-    public ImmutableArray<MediaLink> Media { get; init; } = [];
+    public ImmutableArray<MediaLink>? Media { get; init; }
 
     /// <summary>When its source was first read at its present address; null if the source has never moved.</summary>
     [Id(1)]
@@ -164,7 +165,7 @@ public enum TakenAs
     /// <summary>Created a revision of the update that it became.</summary>
     Revision,
 
-    /// <summary>Ignored: unchanged, or edited or withdrawn by the centre since.</summary>
+    /// <summary>Ignored: unchanged, or taken over or withdrawn by the centre since.</summary>
     Known,
 
     /// <summary>Ignored: the centre has published the same itself.</summary>

@@ -185,6 +185,17 @@ public sealed partial record UpdateChange(
     [Id(18)]
     public int? ComparedOriginal { get; init; }
 
+    /// <summary>
+    /// True to end the following of its original. Without it, the desk changes only the labels, co-publishers and
+    /// translations of an update that follows.
+    /// </summary>
+    [Id(19)]
+    public bool TakesOver { get; init; }
+
+    /// <summary>True to discard the <see cref="UpdateView.WaitingTranslations"/> that the change does not bring.</summary>
+    [Id(20)]
+    public bool DiscardsTranslations { get; init; }
+
     /// <summary>What kind of material the update is after the change.</summary>
     public Material? MaterialFrom(Material? now)
     {

@@ -145,6 +145,21 @@ public sealed partial record UpdateView(
     public ChangedOriginal? ChangedOriginal { get; init; }
 
     /// <summary>
+    /// False if the centre has taken it over; null unless a source or a mirror sends it. Only for its owner. Null in
+    /// lists.
+    /// </summary>
+    [Id(72)]
+    public bool? FollowsOriginal { get; init; }
+
+    /// <summary>Its content if it follows again; null unless it can. Only for its owner. Null in lists.</summary>
+    [Id(73)]
+    public UpdateContent? OriginalToFollow { get; init; }
+
+    /// <summary>The translations of an earlier text of its original. Only for its owner. Empty in lists.</summary>
+    [Id(74)]
+    public ImmutableArray<UpdateText> WaitingTranslations { get; init; } = [];
+
+    /// <summary>
     /// The owner's other updates that have what was erased from it. Only for its owner. Empty in lists.
     /// </summary>
     [Id(71)]

@@ -106,6 +106,7 @@ internal static class FeedChanges
             && before.Hashes.Picture == after.Hashes.Picture
             && before.Hashes.Attached == after.Hashes.Attached
             && before.IsLinkErased == after.IsLinkErased
+            && before.ImportOrigin?.Source == after.ImportOrigin?.Source
             && before.UnredactedTexts.Length == after.UnredactedTexts.Length
             && before.AcceptedCentres.SequenceEqual(after.AcceptedCentres)
         );

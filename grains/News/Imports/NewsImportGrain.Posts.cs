@@ -1,3 +1,4 @@
+using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Imports;
@@ -107,18 +108,30 @@ internal sealed partial class NewsImportGrain
     public Task<bool> WithdrawExportedPost(UpdateId update, CancellationToken cancellation) =>
         GrainFactory.Update(update).WithdrawPrivatePost(cancellation);
 
-    public Task FollowExportedPost(UpdateId update, LiveOriginal post, CancellationToken cancellation) =>
-        GrainFactory.Update(update).FollowExportedPost(post, cancellation);
-
-    /// <summary>Another website can have the same news in other words, so only the exported one counts.</summary>
-    private async Task FollowIfExported(UpdateId update, IncomingItem item, CancellationToken cancellation)
+    public async Task AttachSource(
+        UpdateId update,
+        SourceId source,
+        string key,
+        string link,
+        CancellationToken cancellation
+    )
     {
-        if (!item.HasSameText && await knownItems.WasExportedFromSiteOf(update, item.Link, cancellation))
+        var holders = await knownItems.UpdateIdsByKey(Centre, [key], cancellation);
+        if (holders.IsEmpty)
         {
-            LiveOriginal post = new(PostWords.ContentOf([item.Text]), item.IsProtected, item.Reading);
-            await FollowExportedPost(update, post, cancellation);
+            await Execute($"know:{update}", _ => new ItemRecognised(update, source, [key]), cancellation);
+        }
+
+        if (holders.GetValueOrDefault(key, update) == update)
+        {
+            await GrainFactory.Update(update).AttachSource(source, link, cancellation);
         }
     }
+
+    /// <summary>Another website can have the same news in other words, so only the exported one counts.</summary>
+    private async Task<bool> AttachSourceIfExported(UpdateId update, IncomingItem item, CancellationToken cancellation) =>
+        await knownItems.WasExportedFromSiteOf(update, item.Link, cancellation)
+        && await GrainFactory.Update(update).AttachSource(item.Source, item.Link, cancellation);
 
     private static OriginalPost OriginalPostOf(UpdateId update, UpdateContent content) =>
         new(update, content.OriginalUrl, content.Texts.FirstOrDefault()?.Title ?? "", content.OriginalDate)

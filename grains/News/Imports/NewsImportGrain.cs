@@ -154,9 +154,9 @@ internal sealed partial class NewsImportGrain(
         }
 
         var takenAs = await ImportIntoUpdate(update, item, cancellation, abandoned);
-        if (takenAs == TakenAs.Twin)
+        if (takenAs == TakenAs.Twin && await AttachSourceIfExported(update, item, cancellation))
         {
-            await FollowIfExported(update, item, cancellation);
+            return await ImportIntoUpdate(update, item, cancellation);
         }
 
         return takenAs;

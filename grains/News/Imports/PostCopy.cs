@@ -19,6 +19,7 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
     public bool IsEditedByStaff =>
         TextWrittenBy switch
         {
+            _ when !History.Update.Following.Translations.IsEmpty => true,
             PostWriter.Mirror => IsLockedAgainstMirroring || History.Update.AcceptedCentres.Any(),
             _ => History.IsEditedByStaff || History.HasErasures || View.Centres.Length > 1,
         };

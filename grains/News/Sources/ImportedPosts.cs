@@ -13,12 +13,19 @@ internal sealed record ImportedPost(
     ImmutableArray<string> GuidKeys,
     bool IsLive,
     DateTimeOffset Written
-);
+)
+{
+    /// <summary>True if it came from an export. <see cref="Written"/> is then the earliest time of that.</summary>
+    public bool IsFromExport { get; init; }
+}
 
 /// <summary>Looks up the updates that follow a source.</summary>
 internal sealed class ImportedPosts(IReadModel readModel) : ISingleton
 {
     private const int ReadAtOnce = 200;
+
+    /// <summary>How old an export may have been when it was imported.</summary>
+    private static readonly TimeSpan maxExportAge = TimeSpan.FromDays(30);
 
     /// <summary>Includes those that the source has recognised, if their first source is no longer polled.</summary>
     public async Task<ImmutableArray<ImportedPost>> List(
@@ -30,6 +37,8 @@ internal sealed class ImportedPosts(IReadModel readModel) : ISingleton
         var rows = await readModel.Query(
             $"""
             SELECT u.id AS id, u.state AS state, COALESCE(u.revised, u.created) AS written, k.key AS guid_key,
+              u.created AS created, EXISTS (SELECT 1 FROM journal j
+                WHERE j.stream = 'update/u:' || u.id AND j.type = 'update.source_attached') AS exported,
               EXISTS (SELECT 1 FROM update_label l
                 WHERE l.update_id = u.id AND l.kind = {UpdatesToReview.HiddenLabel}) AS hidden
             FROM update_row u
@@ -141,6 +150,9 @@ internal sealed class ImportedPosts(IReadModel readModel) : ISingleton
             GuidKeys: [],
             IsLive: row.ReadEnum<UpdateState>("state") is UpdateState.Draft or UpdateState.Published
                 || row.Bool("hidden"),
-            row.Time("written")
-        );
+            Written: row.Bool("exported") ? row.Time("created") - maxExportAge : row.Time("written")
+        )
+        {
+            IsFromExport = row.Bool("exported"),
+        };
 }

@@ -58,11 +58,6 @@ internal sealed class PostFollowing(
     )
     {
         var imports = grains.NewsImport(centre);
-        foreach (var (update, original) in poll.OriginalsOfExported)
-        {
-            await imports.FollowExportedPost(update, original, CancellationToken.None);
-        }
-
         List<(IncomingItem Item, TakenAs As)> outcomes = [];
         foreach (var item in poll.NewOrChangedItems)
         {

@@ -365,9 +365,6 @@ internal sealed record SourcePollResult(
     /// <summary>The photos of the items that get all of theirs, by first key.</summary>
     public ImmutableDictionary<string, ImmutableArray<WantedPhoto>> PhotosByKey { get; init; } = [];
 
-    /// <summary>The posts of a WordPress export that were read again, by their updates.</summary>
-    public ImmutableDictionary<UpdateId, LiveOriginal> OriginalsOfExported { get; init; } = [];
-
     /// <summary>The updates whose posts have left their website.</summary>
     public ImmutableArray<UpdateId> PostsToWithdraw { get; init; } = [];
 

@@ -251,6 +251,7 @@ internal sealed partial record Update
         return after with
         {
             Mirror = Mirror?.With(change) ?? after.Mirror,
+            Following = Following.With(change, this),
             ImportedPictures = isImported ? ImportedPictures.With(change, Hashes, after.Hashes) : ImportedPictures,
             ErasureNotices = ErasureNotices.With(change, this),
         };
@@ -265,6 +266,7 @@ internal sealed partial record Update
                 ImportOrigin = null,
                 FormerOriginHashes = FormerOriginHashesPlus(ImportOrigin?.LinkHash),
             },
+            SourceAttached attached => WithImportOrigin(attached.Imported),
             UpdateReinstated reinstated => WithReinstatement(reinstated.At),
             OriginalChanged changed => With(changed),
             OriginalPicturesCounted counted => this with { LacksPictures = counted.HasMore },

@@ -37,7 +37,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public ImmutableArray<string> EditEventTypes { get; } = ["update.drafted", "update.edited", "update.revised"];
 
-    public int SnapshotFormatVersion => 18;
+    public int SnapshotFormatVersion => 19;
 
     public Update With(Update state, UpdateEvent change) => state.With(change);
 
@@ -79,6 +79,10 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             ExternalIdAssigned => $"gave the update {id} the id that it has on another website",
             WriterChanged { Writer: PostWriter.Mirror } => $"let the update {id} follow the mirror of its website",
             WriterChanged => $"let the update {id} follow the WordPress import",
+            SourceAttached attached => $"found the original of the update {id} at the source {attached.Imported.Source}",
+            FollowingChanged { IsTakenOver: true } => $"took the update {id} over from its website",
+            FollowingChanged => $"let the update {id} follow its original again",
+            TranslationsDiscarded => $"discarded the outdated translations of the update {id}",
             OriginalChanged => $"recorded a change of the original of the update {id}",
             OriginalPicturesCounted { HasMore: true } => $"noted that the update {id} lacks pictures of its original",
             OriginalPicturesCounted => $"noted that the update {id} has the pictures of its original",
@@ -240,7 +244,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             (false, true) => "update.published",
             (true, false) when applied.After.State == UpdateState.Merged => "update.merged",
             (true, false) => "update.withdrawn",
-            (true, true) when applied.Change is OriginalLinkErased => "update.revised",
+            (true, true) when applied.Change is OriginalLinkErased or SourceAttached => "update.revised",
             (true, true) when applied.Before.Revision != applied.After.Revision => "update.revised",
             (true, true)
                 when !applied.Before.Feeds.SetEquals(applied.After.Feeds)

@@ -23,6 +23,9 @@ namespace NetworkBackend.Updates;
 [JsonDerivedType(typeof(UpdateWithdrawn), "update.withdrawn")]
 [JsonDerivedType(typeof(ExternalIdAssigned), "update.external_id_assigned")]
 [JsonDerivedType(typeof(WriterChanged), "update.writer_changed")]
+[JsonDerivedType(typeof(SourceAttached), "update.source_attached")]
+[JsonDerivedType(typeof(FollowingChanged), "update.following_changed")]
+[JsonDerivedType(typeof(TranslationsDiscarded), "update.translations_discarded")]
 [JsonDerivedType(typeof(UpdateReinstated), "update.reinstated")]
 [JsonDerivedType(typeof(OriginalChanged), "update.original_changed")]
 [JsonDerivedType(typeof(OriginalPicturesCounted), "update.pictures_counted")]
@@ -109,10 +112,6 @@ internal sealed record ContentHashes(
     public bool HasSameVisibleContent(ContentHashes other) =>
         Texts.SequenceEqual(other.Texts) && Pictures().SequenceEqual(other.Pictures()) && Attached == other.Attached;
 
-    /// <summary>True if they differ, and only in tags, topics or networks.</summary>
-    public bool DiffersOnlyInLabels(ContentHashes other) =>
-        !Equals(other) && Equals(other with { Topics = Topics, Tags = Tags, Networks = Networks });
-
     public bool Equals(ContentHashes? other) =>
         other is not null
         && HasSameVisibleContent(other)
@@ -150,14 +149,16 @@ internal sealed record UpdateDrafted(
 /// <param name="Source">The feed or website.</param>
 /// <param name="LinkHash">The hash of its URL there, which can contain its title; null if it has none.</param>
 /// <param name="Said">The hash of the last text from the source. The current text differs if staff edited it.</param>
-internal sealed record ImportedFrom(SourceId Source, string? LinkHash, TextHash Said);
+internal sealed record ImportedFrom(SourceId Source, string? LinkHash, TextHash Said)
+{
+    /// <summary>False if that text is an excerpt or a summary; null before 0.16.0.</summary>
+    public bool? IsWhole { get; init; }
+}
 
 /// <summary>The content was changed before publication, within the first revision.</summary>
 /// <param name="Said">The new content.</param>
 /// <param name="AtSource">True if the change was imported.</param>
-/// <param name="Imported">
-/// The new origin, if its URL has changed, or another source has replaced the previous one.
-/// </param>
+/// <param name="Imported">The origin from now on; null if only its text changes, or it has none.</param>
 /// <param name="Kind">What it means for co-publishers; null for a correction.</param>
 internal sealed record UpdateEdited(
     ContentHashes Said,
@@ -166,7 +167,7 @@ internal sealed record UpdateEdited(
     UpdateChangeKind? Kind = null
 ) : UpdateEvent
 {
-    /// <summary>True if staff changed only the labels of a mirrored update. Before 0.8.0 that locked it, too.</summary>
+    /// <summary>Releases 0.8.0 to 0.15.0 marked a change of a mirrored update's labels. No rule reads it.</summary>
     public bool? OnlyLabels { get; init; }
 }
 
@@ -175,9 +176,7 @@ internal sealed record UpdateEdited(
 /// <param name="Said">The new content.</param>
 /// <param name="At">The time of the event.</param>
 /// <param name="AtSource">True if the change was imported.</param>
-/// <param name="Imported">
-/// The new origin, if its URL has changed, or another source has replaced the previous one.
-/// </param>
+/// <param name="Imported">The origin from now on; null if only its text changes, or it has none.</param>
 /// <param name="Kind">What it means for co-publishers; null for a correction.</param>
 internal sealed record UpdateRevised(
     int Revision,

@@ -82,8 +82,17 @@ internal sealed partial class UpdateGrain(
         return outcome;
     }
 
-    private Task<UpdateView> LoadView(Versioned<Update> update, Caller by, CancellationToken cancellation) =>
-        history.LoadViewForCaller(Id, update, by, cancellation);
+    private async Task<UpdateView> LoadView(Versioned<Update> update, Caller by, CancellationToken cancellation)
+    {
+        var view = await history.LoadViewForCaller(Id, update, by, cancellation);
+        if (view.FollowsOriginal is not false || !update.State.CanFollowAgain)
+        {
+            return view;
+        }
+
+        var postHistory = await lookup.LoadPostHistory(Id, cancellation);
+        return view with { OriginalToFollow = await originals.PreviewFollowing(postHistory, cancellation) };
+    }
 
     private async Task<Outcome<Versioned<Update>>> ReadIfVisible(Caller by, CancellationToken cancellation)
     {

@@ -70,6 +70,12 @@ internal static class UpdateRefusals
     public static Refusal OriginalChangedAgain { get; } = new(
         RefusalKind.Conflict, "update.original_changed",
         "The original has lost more since you read it. Read `changedOriginal` again, and send its `number` as `comparedOriginal`.");
+    public static Refusal FollowsOriginal { get; } = new(
+        RefusalKind.Conflict, "update.follows_original", "The update follows its original. Change that, or take the update over. Only the desk has to ask for this.");
+    public static Refusal NoOriginal { get; } = new(
+        RefusalKind.Conflict, "update.no_original", "Only an update that a source or a mirror has sent can follow its original.");
+    public static Refusal WordsErased { get; } = new(
+        RefusalKind.Conflict, "update.words_erased", "Words were erased from the update, and its original may still have them. Go on editing it here.");
     public static Refusal NotSimilar { get; } = new(
         RefusalKind.Invalid, "update.not_similar", "`erase` takes other updates of the same owner, which are not in `keep`. See `similarUpdates`.");
     public static Refusal IsMerged { get; } = new(

@@ -30,6 +30,7 @@ internal static class UpdateViews
         var link = update.ImportOrigin?.LinkHash is { } linkHash
             ? await texts.ReadBodyText(stream, linkHash, cancellation)
             : null;
+        var waiting = isForOwner ? await LoadWaitingTranslations(update, stream, texts, cancellation) : [];
         return new(
             Id: id,
             Version: versioned.Version,
@@ -51,7 +52,11 @@ internal static class UpdateViews
             Full: isFull,
             Source: update.CopiedFrom,
             Imported: update.ImportOrigin is { } origin
-                ? new(origin.Source, link) { HasMorePictures = update.PointsToMorePictures }
+                ? new(origin.Source, link)
+                {
+                    HasMorePictures = update.PointsToMorePictures,
+                    IsFromExport = update.Following.IsFromExport,
+                }
                 : null,
             MergedInto: update.MergedInto
         )
@@ -69,10 +74,29 @@ internal static class UpdateViews
             ChangedOriginal = isForOwner
                 ? await LoadChangedOriginal(update, content, stream, texts, cancellation)
                 : null,
+            FollowsOriginal = isForOwner && update.HasSender ? update.FollowsOriginal : null,
+            WaitingTranslations = waiting,
             SimilarToReview = isForOwner ? update.SimilarToReview : [],
             Answered = isForOwner ? update.CentresWithUnreadAnswer : [],
             UnreadAnswers = isForOwner ? update.UnreadAnswers : [],
         };
+    }
+
+    private static async Task<ImmutableArray<UpdateText>> LoadWaitingTranslations(
+        Update update,
+        string stream,
+        UpdateTexts texts,
+        CancellationToken cancellation
+    )
+    {
+        if (update.WaitingTranslations.IsEmpty)
+        {
+            return [];
+        }
+
+        var hashes = Update.None.Hashes with { Texts = update.WaitingTranslations };
+        var content = await texts.ReadContent(stream, hashes, cancellation);
+        return content.Texts;
     }
 
     private static async Task<ChangedOriginal?> LoadChangedOriginal(
@@ -96,20 +120,14 @@ internal static class UpdateViews
         var compared = update.OriginalToCompare?.Writer == PostWriter.Source ? PostWords.ContentOf(shown.Texts) : shown;
         if (original.Texts.IsEmpty)
         {
-            return new(
-                update.ComparisonNumber,
-                original,
-                update.HasErasedAnything,
-                MissingWords: [],
-                MissingPictures: []
-            );
+            return new(update.ComparisonNumber, original, update.HasErasedWords, MissingWords: [], MissingPictures: []);
         }
 
         var missingPictures = compared.Pictures.Select(it => it.Id).Except(original.Pictures.Select(it => it.Id));
         return new(
             update.ComparisonNumber,
             original,
-            IsPartial: update.HasErasedAnything,
+            IsPartial: update.HasErasedWords,
             PostWords.ListMissingWords(compared, original),
             [.. missingPictures]
         );

@@ -3,9 +3,20 @@ using System.Text.Json;
 
 namespace NetworkBackend.Tests.Releases;
 
-/// <summary>A mirrored post that staff have edited loses a word on its website, and is erased from.</summary>
+/// <summary>Mirrored posts that staff edit, translate and erase from, while their website changes them.</summary>
 internal sealed partial class GoldenStory
 {
+    private async Task RecordFollowedOriginal()
+    {
+        const string address = "/v1/external-updates/kbt/post-19";
+        using var created = await Send(HttpMethod.Put, address, new { texts = Texts("Dugnad") });
+        var update = created.Headers.Location!.ToString();
+        await Send(HttpMethod.Put, $"{update}/texts/en", new { title = "Garden day", body = "Welcome." });
+        await Send(HttpMethod.Put, address, new { texts = Texts("Vårdugnad") });
+        await Send(HttpMethod.Patch, update, new { discardTranslations = true, byline = "Styret" });
+        await Send(HttpMethod.Post, $"{update}/follow");
+    }
+
     private async Task RecordChangedOriginal()
     {
         const string address = "/v1/external-updates/kbt/post-18";

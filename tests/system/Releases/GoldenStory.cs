@@ -17,6 +17,7 @@ internal sealed partial class GoldenStory(HttpClient by)
 
     private static readonly string[] conditional =
     [
+        "/follow",
         "/publish",
         "/withdraw",
         "/confirm",
@@ -55,6 +56,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await RecordDeletedDraft();
         await RecordMirroredPost();
         await RecordChangedOriginal();
+        await RecordFollowedOriginal();
         await RecordPostsThatLeaveWordPress();
         await RecordErasedTexts();
         await RecordErasureAfterRemovingAPublisher();

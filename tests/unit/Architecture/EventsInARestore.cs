@@ -24,7 +24,7 @@ public class EventsInARestore
         person: sign_ins_ended signed_out_everywhere
         source: stopped removed
         update: edited revised consent_given invitation_taken_back scheduled unscheduled withdrawn
-        update: draft_deleted network_removed link_erased
+        update: draft_deleted network_removed link_erased following_changed
         webhook: rotated disabled removed
         """;
 
@@ -85,6 +85,7 @@ public class EventsInARestore
         sync: begun finished
         update: drafted centres_invited answers_read published schedule_missed external_id_assigned reinstated
         update: merged draft_restored writer_changed original_changed similar_found similar_reviewed pictures_counted
+        update: source_attached translations_discarded
         visits: counted
         webhook: registered changed enabled
         """;

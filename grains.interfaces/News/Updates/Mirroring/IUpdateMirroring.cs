@@ -1,4 +1,5 @@
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Sources;
 
 namespace NetworkBackend.Updates;
 
@@ -7,8 +8,8 @@ namespace NetworkBackend.Updates;
 public interface IUpdateMirroring : IGrainWithStringKey
 {
     /// <summary>
-    /// Creates or revises an update from an external source. Edits by the centre are never overwritten, and a withdrawn
-    /// or merged update is never restored. An edited update is hidden if the item has lost words that it still has.
+    /// Creates or revises an update from an external source. A withdrawn or merged update is never restored. One that
+    /// is taken over keeps its text, and is hidden if the item has lost words that it still has.
     /// Only the centre's import grain calls it. Idempotent.
     /// </summary>
     /// <param name="news">The feed's reader has cleaned its links, and the import knows it by its hash.</param>
@@ -16,7 +17,7 @@ public interface IUpdateMirroring : IGrainWithStringKey
     Task<Outcome<UpdateView>> ImportPost(Command command, [Verbatim] ImportedNews news, CancellationToken cancellation);
 
     /// <summary>
-    /// True if an import may add a picture. False once staff have edited or withdrawn the update, or erased anything.
+    /// True if an import may add a picture. False once staff have taken the update over, withdrawn it or erased words.
     /// </summary>
     [Alias("takes-imported-pictures")]
     Task<bool> CanImportPictures(CancellationToken cancellation);
@@ -39,8 +40,8 @@ public interface IUpdateMirroring : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Brings in a WordPress post's tags, files and pictures, and its text unless a mirror writes that. Refused if
-    /// staff have changed more than labels. Only the import calls it. Idempotent.
+    /// Brings in a WordPress post's tags, files and pictures, and its text unless a sender writes that. Refused if
+    /// staff have taken the update over. Only the import calls it. Idempotent.
     /// </summary>
     [Alias("revise-from-word-press-export")]
     Task<Outcome<UpdateView>> ReviseFromWordPressExport(
@@ -51,20 +52,30 @@ public interface IUpdateMirroring : IGrainWithStringKey
 
     /// <summary>
     /// Hides an update that no longer follows its WordPress post, if that has lost words or a photo which still show
-    /// here. Only the import calls it. Idempotent.
+    /// here. Removes the files, links and tags that it has lost. Only the import calls it. Idempotent.
     /// </summary>
-    /// <param name="post">The post's text and pictures.</param>
+    /// <param name="post">The post's text, pictures and tags.</param>
     /// <param name="knowsPictures">False if the export does not tell which pictures the post has.</param>
     /// <param name="cancellation">Stops waiting.</param>
     [Alias("compare-with-word-press-export")]
     Task HideIfCutInWordPressExport(UpdateContent post, bool knowsPictures, CancellationToken cancellation);
 
     /// <summary>
-    /// Hides an update that an export wrote, if its post has a password, or has lost words or a photo which still show
-    /// here. Reinstates it if the post has returned. Only the owner's import grain calls it. Idempotent.
+    /// Makes a source the sender of an update that came from a WordPress export, unless a mirror is. It changes no
+    /// content. Only the owner's import grain calls it. Idempotent.
     /// </summary>
-    [Alias("follow-exported-post")]
-    Task FollowExportedPost(LiveOriginal post, CancellationToken cancellation);
+    /// <param name="link">The post's URL; null if it has none.</param>
+    /// <returns>True if this call has done so.</returns>
+    [Alias("attach-source")]
+    Task<bool> AttachSource(SourceId source, string? link, CancellationToken cancellation);
+
+    /// <summary>
+    /// Lets an update that is taken over follow again, with the content of <see cref="UpdateView.OriginalToFollow"/>.
+    /// Refused if words were erased from it. Idempotent.
+    /// </summary>
+    /// <param name="command">Its expected version changes with that content.</param>
+    [Alias("follow-original")]
+    Task<Outcome<UpdateView>> FollowOriginal(Command command, CancellationToken cancellation);
 
     /// <summary>
     /// Withdraws an update whose post an export marks as not public, unless staff wrote it here. Only the owner's

@@ -11,6 +11,10 @@ public sealed partial record UpdateImport(SourceId Source, string? Link)
     /// <summary>True if readers find more pictures at the link; false in lists.</summary>
     [Id(0)]
     public bool HasMorePictures { get; init; }
+
+    /// <summary>True if it came from a WordPress export, so that it can have co-publishers; false in lists.</summary>
+    [Id(1)]
+    public bool IsFromExport { get; init; }
 }
 
 /// <summary>The current content of an item in an external source.</summary>
@@ -32,9 +36,9 @@ public sealed partial record ImportedNews(
     PictureId? Picture = null
 )
 {
-    /// <summary>The sound and films of a new update. Later the centre's own choice is kept.</summary>
+    /// <summary>Its sound and films; null if they are not known, as in WordPress's API.</summary>
     [Id(0)]
-    public ImmutableArray<MediaLink> Media { get; init; } = [];
+    public ImmutableArray<MediaLink>? Media { get; init; }
 
     /// <summary>True while its website asks for a password. The text is then only the notice of that.</summary>
     [Id(1)]

@@ -9,7 +9,7 @@ namespace NetworkBackend.Updates;
 /// because these leave the update by themselves.
 /// </param>
 /// <param name="IsPartial">
-/// True if something was erased from the update. The website may still have that, so the content then has only the
+/// True if words were erased from the update. The website may still have them, so the content then has only the
 /// words that both share.
 /// </param>
 /// <param name="MissingWords">The words that the update has more often than its original, in their order.</param>
@@ -32,11 +32,8 @@ public sealed partial record ItemReading(bool IsSummary, bool WasSummary, bool I
 {
     /// <summary>A whole post, as before.</summary>
     public static ItemReading Whole { get; } = new(IsSummary: false, WasSummary: false, IsRepeated: false);
-}
 
-/// <summary>A post that came from a WordPress export, as a source finds it on its website now.</summary>
-/// <param name="Content">Its text, and those of the export's pictures that it still shows.</param>
-/// <param name="IsProtected">True while its website asks for a password. The content then says nothing.</param>
-/// <param name="FeedReading">How a feed gave its text, without pictures; null if the REST API gave the post.</param>
-[GenerateSerializer, Immutable, Alias("live-original")]
-public sealed partial record LiveOriginal(UpdateContent Content, bool IsProtected, ItemReading? FeedReading = null);
+    /// <summary>True if it names all the post's photos, as WordPress's API does. A feed gives one at most.</summary>
+    [Id(0)]
+    public bool HasAllPhotos { get; init; }
+}

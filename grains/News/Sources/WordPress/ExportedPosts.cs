@@ -1,6 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Formats.FeedParsing.Cleaning;
-using NetworkBackend.Formats.FeedParsing.Reading.Formats;
+using NetworkBackend.Imports;
 using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
@@ -8,84 +7,97 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Sources.WordPress;
 
 /// <summary>Finds what an export of a source's website has brought, by the redirects that the import left.</summary>
-/// <remarks>
-/// Rejected alternative: Letting the source write these updates. It would replace whole posts with a feed's summaries
-/// and lose their documents, and an older export could write a removed name back.
-/// </remarks>
 internal sealed class ExportedPosts(IReadModel readModel, IGrainFactory grains) : ISingleton
 {
     private const string PicturePath = "/pictures/";
 
-    /// <summary>Leaves out the updates that a source or a mirror keeps up to date, and those that staff wrote.</summary>
+    /// <summary>Lets the exported posts that a website lists follow its source, and returns the others.</summary>
     /// <param name="api">The root of the website's API.</param>
-    public async Task<ImmutableArray<ExportedPost>> List(
-        OrganisationId centre,
+    public async Task<ImmutableArray<MissingPost>> AttachSource(
+        PolledSource source,
         string api,
-        CancellationToken cancellation
+        IEnumerable<ListedPost> listed
     )
     {
-        Uri site = new(WordPressApi.SiteOf(api));
+        var site = WordPressApi.SiteOf(api);
+        var imports = grains.NewsImport(source.Centre);
+        var byNumber = listed.ToDictionary(it => it.Id);
+        List<MissingPost> missing = [];
+        foreach (var post in await ListWithoutSender(source, new Uri(site)))
+        {
+            // A post is created before its uploads, so it has the lowest number.
+            var numbers = post.Select(it => it.Number).Order().ToList();
+            var entry = numbers.Select(it => byNumber.GetValueOrDefault(it)).FirstOrDefault(it => it is not null);
+            if (entry is not null)
+            {
+                var link = string.Create(CultureInfo.InvariantCulture, $"{site}?p={entry.Id}");
+                await imports.AttachSource(post.Key, source.Id, entry.Key, link, CancellationToken.None);
+            }
+            else if (post.First().IsLivePost)
+            {
+                missing.Add(new(post.Key, numbers[0]));
+            }
+        }
+
+        return [.. missing];
+    }
+
+    /// <summary>Counts the export's pictures as the copies of a post's photos, so that none is downloaded again.</summary>
+    public async Task<PostChange> WithExportedPictures(OrganisationId centre, PostChange change)
+    {
+        if (change.Photos is not { } wanted)
+        {
+            return change;
+        }
+
+        var copies = change.Record.Photos ?? [];
+        foreach (var photo in wanted.ExceptBy(copies.Select(it => it.UrlDigest), it => it.UrlDigest))
+        {
+            if (photo.Figure is { } figure && await FindOwnPicture(centre, figure.Url) is { } picture)
+            {
+                copies = copies.Add(new CopiedPicture(picture, photo.UrlDigest));
+            }
+        }
+
+        return change with
+        {
+            Record = change.Record with { Photos = copies },
+        };
+    }
+
+    /// <summary>Leaves out the updates that a source or a mirror keeps up to date, and those that staff wrote.</summary>
+    private async Task<ILookup<UpdateId, ExportedNumber>> ListWithoutSender(PolledSource source, Uri site)
+    {
         var prefix = $"{LegacyUrlRedirects.NormalisePath(site.AbsolutePath)}?p=";
         var rows = await readModel.Query(
             $"""
-            SELECT u.id AS id, u.state AS state, u.created AS created, a.path AS path,
+            SELECT u.id AS id, u.state AS state, a.path AS path,
               EXISTS (SELECT 1 FROM update_label l
                 WHERE l.update_id = u.id AND l.kind = {UpdatesToReview.HiddenLabel}) AS hidden,
               (u.attached IS NOT NULL AND NOT EXISTS (SELECT 1 FROM update_variant v
                 JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND c.body <> ''
                 WHERE v.update_id = u.id)) AS document
             FROM update_row u JOIN old_address a ON a.target = '/nyheter/' || u.id
-            WHERE u.owner = {centre.Value} AND u.imported_from IS NULL AND u.state <> 'merged'
+            WHERE u.owner = {source.Centre.Value} AND u.state <> 'merged'
+              AND COALESCE(u.imported_from, '') <> {source.Id.Value}
+              AND NOT EXISTS (SELECT 1 FROM source_poll p WHERE p.source = u.imported_from AND p.next IS NOT NULL)
               AND a.host = {LegacyUrlRedirects.NormaliseHost(site.IdnHost)} AND a.path LIKE '%?p=%'
               AND NOT EXISTS (SELECT 1 FROM external_update e WHERE e.id = u.id)
               AND EXISTS (SELECT 1 FROM journal j
                 WHERE j.stream = 'update/u:' || u.id AND j.command LIKE {PostHistory.ExportCommands + "%"})
             ORDER BY u.dated DESC, u.id
             """,
-            row => (Post: ReadPost(row), Path: row.Text("path")),
-            cancellation
+            row => (Update: new UpdateId(row.Text("id")), Path: row.Text("path"), IsLivePost: IsLivePost(row)),
+            CancellationToken.None
         );
-        return
-        [
-            .. from row in rows
-            where row.Path.StartsWith(prefix, StringComparison.Ordinal)
-            group row by row.Post.Update into same
-            select same.First().Post with
-            {
-                Numbers = [.. same.Select(it => long.Parse(it.Path[prefix.Length..], CultureInfo.InvariantCulture))],
-            },
-        ];
+        return rows.Where(it => it.Path.StartsWith(prefix, StringComparison.Ordinal))
+            .ToLookup(
+                it => it.Update,
+                it => new ExportedNumber(long.Parse(it.Path[prefix.Length..], CultureInfo.InvariantCulture), it.IsLivePost)
+            );
     }
 
-    /// <summary>Puts a post into the form that its export had. No photo is downloaded.</summary>
-    public async Task<UpdateContent> ReadContent(
-        PolledSource source,
-        WordPressPost post,
-        CancellationToken cancellation
-    )
-    {
-        var language = source.Settings.Language;
-        var clean = FeedCleaner.CleanPost(post.Item, source.CentreName, language, isWholePost: true);
-        List<string?> paragraphs = [clean?.MarkdownBody];
-        List<UpdatePicture> pictures = [];
-        foreach (var figure in WantedPhoto.AllOf(post.Featured, clean?.Figures ?? []).Select(it => it.Figure!))
-        {
-            if (await FindPicture(figure.Url, cancellation) is { } picture)
-            {
-                pictures.Add(new(picture, figure.Caption));
-            }
-            else
-            {
-                // An import keeps the words of a picture that it lacks in the text.
-                paragraphs.AddRange(figure.Caption, figure.Alt);
-            }
-        }
-
-        var body = string.Join("\n\n", paragraphs.Where(it => !string.IsNullOrEmpty(it)));
-        return PostWords.ContentOf([new(language, clean?.Title ?? "", body)]).WithPictures(pictures);
-    }
-
-    private async Task<PictureId?> FindPicture(string url, CancellationToken cancellation)
+    private async Task<PictureId?> FindOwnPicture(OrganisationId centre, string url)
     {
         Uri address = new(url);
 
@@ -102,20 +114,25 @@ internal sealed class ExportedPosts(IReadModel readModel, IGrainFactory grains) 
             address.AbsolutePath,
             address.IdnHost,
             isOnlyOfHost: false,
-            cancellation
+            CancellationToken.None
         );
-        return target?.StartsWith(PicturePath, StringComparison.Ordinal) == true
-            ? new PictureId(target[PicturePath.Length..target.LastIndexOf('-')])
-            : null;
+        if (target?.StartsWith(PicturePath, StringComparison.Ordinal) != true)
+        {
+            return null;
+        }
+
+        PictureId picture = new(target[PicturePath.Length..target.LastIndexOf('-')]);
+        var stored = await grains.Picture(picture).Get(CancellationToken.None);
+        return stored.Value?.Owner == centre ? picture : null;
     }
 
-    private static ExportedPost ReadPost(IRow row) =>
-        new(
-            new UpdateId(row.Text("id")),
-            Numbers: [],
-            IsLive: row.ReadEnum<UpdateState>("state") is UpdateState.Draft or UpdateState.Published
-                || row.Bool("hidden"),
-            IsDocument: row.Bool("document"),
-            row.Time("created")
-        );
+    /// <summary>An update that has only a file, which an import brought for a page, is no post.</summary>
+    private static bool IsLivePost(IRow row)
+    {
+        var isShown = row.ReadEnum<UpdateState>("state") is UpdateState.Draft or UpdateState.Published;
+        return (isShown || row.Bool("hidden")) && !row.Bool("document");
+    }
+
+    /// <param name="Number">The number in WordPress of the update's post, or of one of its uploads.</param>
+    private sealed record ExportedNumber(long Number, bool IsLivePost);
 }

@@ -50,7 +50,9 @@ internal sealed record PostComparison(
     private bool IsSummary =>
         Record.GivesSummaries || (_incoming is null ? Known.IsSummary : Poll.CleanItemsByKey[Key].IsSummary);
 
-    private bool TakesWholePost => !IsSummary || Source.Settings.TakesWholePosts;
+    /// <summary>A post that is whole here stays so.</summary>
+    private bool TakesWholePost =>
+        !IsSummary || Source.Settings.TakesWholePosts || Known.Photos is not null || Imported is { IsFromExport: true };
 
     /// <param name="original">The post as the API gave it; null if it was not read.</param>
     public PostChange Decide(WordPressPost? original)
@@ -63,14 +65,17 @@ internal sealed record PostComparison(
         }
 
         var change = ChooseChange(original);
-        var isWholePost = original is not null && change.Photos is not null;
+        var isWholePost = original is { Item.ContentHtml: not null } && change.Photos is not null;
         var isCorrection = original is not null && NeedsCorrection(original);
         var isSavedSinceImport = Listed?.Modified > Imported?.Written;
         ItemReading reading = new(
             IsSummary: IsSummary && !isWholePost,
             WasSummary: Known is { IsSummary: true, Photos: null },
             IsRepeated: !HasChangedInFeed && Known.Stamp is null && !isSavedSinceImport && !isCorrection
-        );
+        )
+        {
+            HasAllPhotos = change.Photos is not null,
+        };
         return change.Item is null ? change : change with { Item = change.Item with { Reading = reading } };
     }
 
@@ -115,6 +120,13 @@ internal sealed record PostComparison(
     /// </summary>
     private FollowedPost FirstRecord()
     {
+        if (Imported is { IsFromExport: true })
+        {
+            // A post that was last saved before the export is not read, so that a whole archive need not be.
+            var isAsExported = Imported.IsLive && Listed?.Modified < Imported.Written;
+            return new(Listed?.Id, isAsExported ? Listed?.Stamp : null) { IsScreened = true };
+        }
+
         var isUnchanged = Imported is not null && (IsInFeed || Listed?.Modified <= Imported.Written);
         return new(Listed?.Id, isUnchanged ? Listed?.Stamp : null) { IsSummary = Record.GivesSummaries };
     }
@@ -129,7 +141,7 @@ internal sealed record PostComparison(
             return new(record with { IsSummary = _incoming is null ? record.IsSummary : IsSummary }, _incoming);
         }
 
-        var remaining = TakesWholePost ? WantedPhoto.RemainingOf(record, Poll.CleanItemsByKey[Key].Figures) : [];
+        var remaining = WantedPhoto.RemainingOf(record, Poll.CleanItemsByKey[Key].Figures);
         return new(record with { IsSummary = IsSummary }, _incoming, remaining);
     }
 
@@ -153,11 +165,9 @@ internal sealed record PostComparison(
 
     private PostChange FromSummary(FollowedPost record, WordPressPost original)
     {
-        var withoutPhotos = record with { Photos = null, FeaturedDigest = null };
-        var hadPhotos = record.Photos is not null;
         if (_incoming is not null && !original.HasReplacedSummary)
         {
-            return new(withoutPhotos, hadPhotos ? _incoming with { Photos = [] } : _incoming);
+            return new(record, _incoming);
         }
 
         if (Clean(original.Item with { ContentHtml = null }, isWholePost: false) is not { } summary)
@@ -166,16 +176,16 @@ internal sealed record PostComparison(
         }
 
         var item = ItemOf(summary);
-        if (!hadPhotos && (!HasChanged || original.HasReplacedSummary))
+        if (!HasChanged || original.HasReplacedSummary)
         {
             // A correction keeps the picture that the feed gave it.
-            return new(withoutPhotos, item);
+            return new(record, item);
         }
 
         // The feed's own summary stays. The item only brings back a post that was withdrawn.
-        var followsFeed = IsInFeed && !hadPhotos && Known.Stamp is not null;
+        var followsFeed = IsInFeed && Known.Stamp is not null;
         var withoutPictures = item with { Photos = [], LacksPictures = false };
-        return new(withoutPhotos, followsFeed ? item with { HasSameText = true } : withoutPictures);
+        return new(record, followsFeed ? item with { HasSameText = true } : withoutPictures);
     }
 
     private CleanItem? Clean(FeedItem post, bool isWholePost) =>

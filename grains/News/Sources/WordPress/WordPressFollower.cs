@@ -1,5 +1,4 @@
 using NetworkBackend.Formats.FeedParsing.Reading.Formats;
-using NetworkBackend.Updates;
 
 namespace NetworkBackend.Sources.WordPress;
 
@@ -33,6 +32,7 @@ internal sealed class WordPressFollower(WordPressApi api, ImportedPosts imported
 
         using CancellationTokenSource deadline = new(timeout);
         var listed = await ListByKey(source.Id, poll.NextPollRecord, deadline.Token);
+        var unlisted = listed is null ? [] : await exportedPosts.AttachSource(source, site.Api, listed.Values);
         var imported = await importedPosts.List(source.Centre, source.Id, CancellationToken.None);
         var posts = Compare(source, poll, listed, imported);
         var outdated = posts
@@ -44,77 +44,39 @@ internal sealed class WordPressFollower(WordPressApi api, ImportedPosts imported
         var stored = await api.Read(site.Api, ids, deadline.Token);
         var originals = await ReplaceDoubtfulTexts(stored, poll, now, deadline.Token);
         var isOpen = listed is not null && (ids.Count == 0 || originals.Count > 0);
-        var changes = posts.ToDictionary(
-            post => post.Key,
-            post => post.Decide(originals.FirstOrDefault(it => it.Id == post.Listed?.Id))
-        );
+        var changes = await DecideEach(source.Centre, posts, originals);
         var result = Apply(poll, site with { Checked = now, IsOpen = isOpen }, changes);
         if (listed is null)
         {
             return result;
         }
 
-        var exported = await CompareExported(source.Centre, result.NextPollRecord.WordPress!, listed.Values);
-        result = await ReadExported(source, result, exported, now, deadline.Token);
-        var absent = FindMissing(poll.NextPollRecord, listed, imported)
-            .AddRange(exported.Select(it => it.Missing).OfType<MissingPost>());
+        var absent = FindMissing(poll.NextPollRecord, listed, imported).AddRange(unlisted);
         var missing = await MissingPosts.Sort(absent, source.Review, id => api.IsGone(site.Api, id, deadline.Token));
         return result with
         {
             Attempt = result.Attempt with { PostsToReview = missing.ToReview },
             PostsToWithdraw = missing.ToWithdraw,
-            IsUnfinished = result.IsUnfinished || (isOpen && outdated.Count > MaxReadPerPoll),
+            IsUnfinished = isOpen && outdated.Count > MaxReadPerPoll,
         };
     }
 
-    private async Task<List<ExportComparison>> CompareExported(
+    private async Task<Dictionary<string, PostChange>> DecideEach(
         OrganisationId centre,
-        WordPressRecord site,
-        IEnumerable<ListedPost> listed
+        List<PostComparison> posts,
+        List<WordPressPost> originals
     )
     {
-        var byNumber = listed.ToDictionary(it => it.Id);
-        return
-        [
-            .. from post in await exportedPosts.List(centre, site.Api, CancellationToken.None)
-            let entry = post.Numbers.Select(byNumber.GetValueOrDefault).FirstOrDefault(it => it is not null)
-            select new ExportComparison(post, entry, site),
-        ];
-    }
-
-    /// <summary>Adds the exported posts that their website has changed.</summary>
-    private async Task<SourcePollResult> ReadExported(
-        PolledSource source,
-        SourcePollResult poll,
-        List<ExportComparison> exported,
-        DateTimeOffset now,
-        CancellationToken deadline
-    )
-    {
-        var site = poll.NextPollRecord.WordPress!;
-        var outdated = exported.FindAll(it => it.NeedsReading);
-        var stored = await api.Read(site.Api, outdated.Take(MaxReadPerPoll).Select(it => it.Listed!.Id), deadline);
-        Dictionary<UpdateId, LiveOriginal> read = [];
-        foreach (var original in await ReplaceDoubtfulTexts(stored, poll, now, deadline))
+        Dictionary<string, PostChange> changes = [];
+        foreach (var post in posts)
         {
-            var post = outdated.First(it => it.Listed!.Id == original.Id);
-            var isProtectedInFeed = site.Posts.GetValueOrDefault(post.Listed!.Key)?.IsProtectedInFeedOnly == true;
-            var content = await exportedPosts.ReadContent(source, original, CancellationToken.None);
-            read[post.Post.Update] = new(content, original.IsProtected || isProtectedInFeed);
+            var change = post.Decide(originals.FirstOrDefault(it => it.Id == post.Listed?.Id));
+            changes[post.Key] = post.Imported is { IsFromExport: true }
+                ? await exportedPosts.WithExportedPictures(centre, change)
+                : change;
         }
 
-        var records = exported.Select(it =>
-            KeyValuePair.Create(it.Key, it.NextRecord(read.ContainsKey(it.Post.Update)))
-        );
-        return poll with
-        {
-            NextPollRecord = poll.NextPollRecord with
-            {
-                WordPress = site with { Posts = site.Posts.SetItems(records) },
-            },
-            OriginalsOfExported = read.ToImmutableDictionary(),
-            IsUnfinished = read.Count > 0 && outdated.Count > MaxReadPerPoll,
-        };
+        return changes;
     }
 
     /// <summary>Gives posts with raw shortcodes the text of a feed. One whose feed fails counts as unread.</summary>

@@ -13,7 +13,7 @@ internal sealed record WordPressRecord(string Api)
     /// <summary>True if the API answered then.</summary>
     public bool IsOpen { get; init; }
 
-    /// <summary>The imported posts by the stored key of their guid, and exported ones by <see cref="ExportComparison.Key"/>.</summary>
+    /// <summary>The imported posts by the stored key of their guid.</summary>
     public ImmutableDictionary<string, FollowedPost> Posts { get; init; } = [];
 
     /// <summary>The root of the API that a response names; null if it names none at its own host.</summary>

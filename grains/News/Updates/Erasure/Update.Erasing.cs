@@ -11,8 +11,8 @@ internal sealed partial record Update
 {
     /// <summary>Changes with everything that the plan of an erasure or a comparison is made from.</summary>
     [JsonIgnore]
-    public (int, UpdateState, int, int, int) PlanningBasis =>
-        (WriteCount, State, Redactions.Length, ErasedDraftHashes.Length, Originals.Length);
+    public (int, UpdateState, int, int, int, bool) PlanningBasis =>
+        (WriteCount, State, Redactions.Length, ErasedDraftHashes.Length, Originals.Length, IsTakenOver);
 
     /// <summary>Those who are asked to remove their copies after an erasure.</summary>
     /// <param name="erasedBy">Null for the owner.</param>

@@ -6,6 +6,9 @@ internal sealed class UpdatesToReview(IReadModel readModel) : ISingleton
     /// <summary>The kind of label, with the owner, of an update that is hidden until staff have compared it.</summary>
     public const string HiddenLabel = "hidden";
 
+    /// <summary>The same for an update whose translation waits for staff.</summary>
+    public const string OutdatedTranslationLabel = "outdated-translation";
+
     /// <summary>The kind of label, with the owner, of an update that has similar ones to review.</summary>
     private const string HasSimilarLabel = "has-similar";
 
@@ -19,6 +22,11 @@ internal sealed class UpdatesToReview(IReadModel readModel) : ISingleton
             yield return (HiddenLabel, update.Owner.Value);
         }
 
+        if (!update.WaitingTranslations.IsEmpty)
+        {
+            yield return (OutdatedTranslationLabel, update.Owner.Value);
+        }
+
         foreach (var similar in update.SimilarToReview)
         {
             yield return (HasSimilarLabel, update.Owner.Value);
@@ -26,7 +34,8 @@ internal sealed class UpdatesToReview(IReadModel readModel) : ISingleton
         }
     }
 
-    public Task<ImmutableArray<(UpdateId Id, string Title)>> ListHidden(
+    public Task<ImmutableArray<(UpdateId Id, string Title)>> ListByLabel(
+        string label,
         OrganisationId owner,
         CancellationToken cancellation
     )
@@ -35,10 +44,10 @@ internal sealed class UpdatesToReview(IReadModel readModel) : ISingleton
             SELECT u.id AS id,
               (SELECT c.title FROM {SimilarUpdates.UnerasedTexts} AND v.revision = u.revision
                 ORDER BY v.place LIMIT 1) AS title
-            FROM update_label l JOIN update_row u ON u.id = l.update_id WHERE l.kind = '{HiddenLabel}' AND l.value = @p0
+            FROM update_label l JOIN update_row u ON u.id = l.update_id WHERE l.kind = @p0 AND l.value = @p1
             """;
         return readModel.Query(
-            new Statement(Query, [owner.Value]),
+            new Statement(Query, [label, owner.Value]),
             row => (new UpdateId(row.Text("id")), row.TextOrNull("title") ?? ""),
             cancellation
         );

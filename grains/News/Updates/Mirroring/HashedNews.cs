@@ -10,22 +10,44 @@ internal sealed record HashedNews(
     ImmutableArray<StoredText> Texts
 )
 {
-    /// <summary>A caption that is unchanged, or not known to the source, keeps its hash.</summary>
-    /// <param name="shown">The update's current gallery.</param>
-    /// <param name="current">The update's current hashes.</param>
-    public static HashedNews Of(ImportedNews news, ImmutableArray<UpdatePicture> shown, ContentHashes current)
+    /// <summary>What is unchanged, or not known to the source, keeps its hash.</summary>
+    /// <param name="shown">The update's current content.</param>
+    public static HashedNews Of(ImportedNews news, Update update, UpdateContent shown)
     {
         var photos = news.Photos ?? (news.Picture is { } only ? [new ImportedPhoto(only, Caption: null)] : []);
         var pictures = photos.Select(photo => new UpdatePicture(
             photo.Id,
-            photo.Caption ?? shown.FirstOrDefault(it => it.Id == photo.Id)?.Caption
+            photo.Caption ?? shown.Gallery.FirstOrDefault(it => it.Id == photo.Id)?.Caption
         ));
-        UpdateContent content = new([news.Text], Topics: [], Tags: [], Networks: []) { Media = news.Media };
-        var storedGallery = shown.Zip(current.Gallery ?? []);
-        var (hashes, texts) = UpdateTexts.ToHashesAndTexts(content.WithPictures(pictures), storedGallery);
+        var originals = update.Following.WithoutTranslations(shown.Texts);
+        var text = TextToTake(news, update, originals.FirstOrDefault());
+        var content = shown.WithPictures(pictures) with
+        {
+            Texts = [text],
+            Files = shown.Files.RemoveRange(PostLinks.FindUnlinked(shown.Files, originals, [text])),
+            Media = news.Media ?? shown.Media,
+        };
+        var (hashes, texts) = UpdateTexts.ToHashesAndTexts(content, shown.Gallery.Zip(update.Hashes.Gallery ?? []));
+        if (content.Files.SequenceEqual(shown.Files) && content.Media.SequenceEqual(shown.Media))
+        {
+            hashes = hashes with { Files = update.Hashes.Files, Attached = update.Hashes.Attached };
+        }
 
         var link = news.Link is null ? null : StoredTextFactory.FromBody(news.Link);
-        ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0]);
+        ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0])
+        {
+            IsWhole = !news.Reading.IsSummary || update.KeepsBodyAgainst(news),
+        };
         return new(news, from, hashes, link is null ? texts : texts.Add(link));
     }
+
+    /// <summary>An export knows the language of each post, and a feed only that of its website.</summary>
+    private static UpdateText TextToTake(ImportedNews news, Update update, UpdateText? shown) =>
+        shown switch
+        {
+            null => news.Text,
+            _ when update.KeepsBodyAgainst(news) => shown with { Title = news.Text.Title },
+            _ when update.Following.IsFromExport => news.Text with { Language = shown.Language },
+            _ => news.Text,
+        };
 }

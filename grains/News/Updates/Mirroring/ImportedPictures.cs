@@ -14,39 +14,44 @@ internal sealed record ImportedPictures(ImmutableArray<PictureHash> Copies, bool
     /// <summary>The hashes of the captions that came from the source.</summary>
     public ImmutableArray<string> Captions { get; init; } = [];
 
-    /// <summary>
-    /// True once staff have changed what the update says or shows, or erased anything. The source then adds no picture
-    /// and no caption, because these may show or name somebody whom staff have removed.
-    /// </summary>
-    public bool IsEditedByStaff { get; init; }
-
-    public bool TakesNewPictures() => !IsDeclined && !IsEditedByStaff;
-
     /// <summary>The content with the source's current pictures instead of its earlier ones.</summary>
-    public ContentHashes Follow(ContentHashes content, ImmutableArray<PictureHash> current)
+    /// <param name="takesNew">False if the source may add no picture and no caption.</param>
+    public ContentHashes Follow(ContentHashes content, ImmutableArray<PictureHash> current, bool takesNew)
     {
         var shown = content.Pictures();
-        var followed = TakesNewPictures() ? current : WithoutNewPictures(shown, current);
+        var followed = takesNew ? current : WithoutNewPictures(shown, current);
         return followed.SequenceEqual(shown) ? content : content.WithPictures(followed);
     }
 
     /// <summary>The state after an event of an imported update, given the content before and after it.</summary>
     public ImportedPictures With(UpdateEvent change, ContentHashes before, ContentHashes after)
     {
-        var isBySource = change is UpdateDrafted or UpdateEdited { AtSource: true } or UpdateRevised { AtSource: true };
-        var isErasure = change is TextsRedacted { OfAnswers: not true };
-        if (before.HasSameVisibleContent(after) && !isErasure)
+        if (change is SourceAttached attached)
+        {
+            return WithExported(attached.Pictures, after);
+        }
+
+        if (before.HasSameVisibleContent(after))
         {
             return this;
         }
 
+        var isBySource = change is UpdateDrafted or UpdateEdited { AtSource: true } or UpdateRevised { AtSource: true };
         var shown = after.Pictures().Where(it => IsCopy(it.Id) || (isBySource && !before.PictureIds().Contains(it.Id)));
         var newCaptions = after.Pictures().Except(before.Pictures()).Except(Copies).Select(it => it.Hash);
         var isRemovedByStaff = !isBySource && before.PictureIds().Except(after.PictureIds()).Any(IsCopy);
         return new([.. shown.UnionBy(Copies, it => it.Id)], IsDeclined || isRemovedByStaff)
         {
             Captions = isBySource ? [.. Captions.Union(newCaptions.OfType<string>())] : Captions,
-            IsEditedByStaff = IsEditedByStaff || !isBySource,
+        };
+    }
+
+    private ImportedPictures WithExported(ImmutableArray<PictureId> exported, ContentHashes content)
+    {
+        var copies = content.Pictures().RemoveAll(it => !exported.Contains(it.Id) && !IsCopy(it.Id));
+        return new(copies, IsDeclined || exported.Except(content.PictureIds()).Any())
+        {
+            Captions = [.. copies.Select(it => it.Hash).OfType<string>()],
         };
     }
 

@@ -10,14 +10,9 @@ internal static class IncomingPosts
         // Words that have become a caption are still on the website.
         var photos = (news.Photos ?? []).Select(it => new UpdatePicture(it.Id, it.Caption));
         var reading = news.InPlaceOf is null ? news.Reading : news.Reading with { IsRepeated = true };
-        return new(PostWriter.Source, PostWords.ContentOf([news.Text]).WithPictures(photos)) { Reading = reading };
+        var content = PostWords.ContentOf([news.Text]).WithPictures(photos) with { Media = news.Media ?? [] };
+        return new(PostWriter.Source, content) { Reading = reading, KnowsMedia = news.Media is not null };
     }
-
-    /// <summary>The REST API has the whole post, like an export. A feed is compared only with itself.</summary>
-    public static ReadOriginal ToOriginal(this LiveOriginal post) =>
-        post.FeedReading is { } reading
-            ? new(PostWriter.Source, post.Content) { Reading = reading }
-            : new(PostWriter.Export, post.Content);
 
     public static ExternalPost WithAbsoluteLinks(this ExternalPost post)
     {

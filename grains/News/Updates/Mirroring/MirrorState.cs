@@ -29,8 +29,10 @@ internal sealed record UpdateReinstated(DateTimeOffset At) : UpdateEvent
 /// <param name="Invited">
 /// All who were ever invited, so that an invitation which staff took back is not sent again.
 /// </param>
-/// <param name="IsTakenOver">True once somebody else has edited or withdrawn it.</param>
-internal sealed record MirrorState(string IdHash, ImmutableArray<OrganisationId> Invited, bool IsTakenOver = false)
+/// <param name="IsLocked">
+/// True once somebody else has withdrawn it, or had edited it or erased from it before the program came.
+/// </param>
+internal sealed record MirrorState(string IdHash, ImmutableArray<OrganisationId> Invited, bool IsLocked = false)
 {
     /// <inheritdoc cref="ExternalIdAssigned.Alias"/>
     public UpdateId? Alias { get; init; }
@@ -39,9 +41,8 @@ internal sealed record MirrorState(string IdHash, ImmutableArray<OrganisationId>
         change switch
         {
             ExternalIdAssigned assigned => this with { IdHash = assigned.IdHash, Alias = assigned.Alias },
-            UpdateEdited { OnlyLabels: true } or UpdateRevised { OnlyLabels: true } => this,
-            UpdateEdited { AtSource: false } or UpdateRevised { AtSource: false } => this with { IsTakenOver = true },
-            UpdateWithdrawn { AtSource: not true } or DraftDeleted or UpdateMerged => this with { IsTakenOver = true },
+            UpdateWithdrawn { AtSource: not true } or DraftDeleted or UpdateMerged => this with { IsLocked = true },
+            FollowingChanged { IsTakenOver: false } => this with { IsLocked = false },
             CentresInvited invited => this with { Invited = Invited.AddRange(invited.Centres) },
             _ => this,
         };

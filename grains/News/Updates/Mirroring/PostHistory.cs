@@ -2,7 +2,10 @@ using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>Who writes an update. A later one in this list outranks an earlier one. The names are stored.</summary>
+/// <summary>
+/// Who writes an update. A later one in this list outranks an earlier one, except a source that has found an exported
+/// post. The names are stored.
+/// </summary>
 internal enum PostWriter
 {
     Source,
@@ -44,8 +47,11 @@ internal sealed record PostHistory
     /// <summary>Who writes the text. It is <see cref="PostWriter.Staff"/> only if they created the update.</summary>
     public PostWriter TextWrittenBy { get; private init; }
 
-    /// <summary>True if staff wrote it, or changed more than its labels.</summary>
-    public bool IsEditedByStaff { get; private init; }
+    /// <summary>True if staff wrote it, or changed more than its labels and translations.</summary>
+    public bool IsEditedByStaff => TextWrittenBy == PostWriter.Staff || Update.Following.IsEditedByStaff;
+
+    /// <summary>True once staff have said whether it is a material, and of which kind.</summary>
+    public bool IsMaterialSetByStaff { get; private init; }
 
     /// <summary>True if text or a photograph was erased, which another writer would bring back.</summary>
     public bool HasErasures { get; init; }
@@ -75,9 +81,8 @@ internal sealed record PostHistory
         TextWrittenBy switch
         {
             PostWriter.Staff => false,
-            PostWriter.Mirror => Update.IsLockedAgainstMirroring,
-            PostWriter.Export => IsEditedByStaff || HasErasures,
-            _ => IsEditedByStaff,
+            PostWriter.Export when Update.ImportOrigin is null => Update.IsTakenOver || HasErasures,
+            _ => Update.IsTakenOver,
         };
 
     /// <summary>True if it has been published, or is scheduled.</summary>
@@ -86,8 +91,21 @@ internal sealed record PostHistory
     public bool IsDraftInvitingOrPublished =>
         Update.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published;
 
+    /// <summary>The version that returns when the update follows again; null if there is none.</summary>
+    public OriginalVersion? VersionToFollow
+    {
+        get
+        {
+            var hasWholeText = Update.ImportOrigin is { IsWhole: true };
+            var versions = LatestOriginals.RemoveAll(it => hasWholeText && it.IsSummary is true);
+            return versions.LastOrDefault(it => it.Writer == PostWriter.Mirror)
+                ?? versions.LastOrDefault(it => it.Writer == PostWriter.Source)
+                ?? versions.LastOrDefault();
+        }
+    }
+
     public bool CanBeOverwrittenByExport =>
-        IsDraftInvitingOrPublished && !IsEditedByStaff && !HasErasures && Update.Mirror is not { IsTakenOver: true };
+        IsDraftInvitingOrPublished && !IsEditedByStaff && !HasErasures && Update.Mirror is not { IsLocked: true };
 
     /// <summary>Once a mirror writes the text, <see cref="Update.ShouldIgnoreMirroredPost"/> alone decides.</summary>
     public bool CanBeOverwrittenByMirror =>
@@ -99,23 +117,42 @@ internal sealed record PostHistory
     {
         var isCreatedByMirror = events.Any(it => it.Change is ExternalIdAssigned { Alias: null });
         PostHistory history = new();
-        foreach (var (command, change) in events)
+        foreach (var (command, recorded) in events)
         {
+            // Early releases did not mark the revisions of an import.
+            var isOfExport = command.StartsWith(ExportCommands, StringComparison.Ordinal);
+            var change = isOfExport ? Update.MarkEditAsFromSource(recorded) : recorded;
+            var sender = history.Update.ImportOrigin is null ? history.TextWrittenBy : PostWriter.Source;
             var writer = change switch
             {
-                _ when command.StartsWith(ExportCommands, StringComparison.Ordinal) => PostWriter.Export,
+                _ when isOfExport => PostWriter.Export,
                 UpdateDrafted { Imported: not null } => PostWriter.Source,
                 UpdateDrafted when isCreatedByMirror => PostWriter.Mirror,
-                UpdateEdited { AtSource: true } or UpdateRevised { AtSource: true } => history.TextWrittenBy,
+                UpdateEdited { AtSource: true } or UpdateRevised { AtSource: true } => sender,
                 _ => PostWriter.Staff,
             };
-            history = history.With(change, writer) with { Update = history.Update.With(change) };
+            var after = history.Update.With(change);
+            history = history.With(change, after, writer) with { Update = after };
         }
 
         return history with
         {
             HasErasures = !history.Update.Redactions.IsEmpty,
         };
+    }
+
+    /// <summary>Who has added a label, file or picture that the update has.</summary>
+    public PostWriter AddedBy(string kind, string value) =>
+        WriterByPart.GetValueOrDefault(new PostLabelOrAttachment(kind, value));
+
+    /// <inheritdoc cref="SourceAttached.Pictures"/>
+    public ImmutableArray<PictureId> ExportedPicturesShownOrDeclined()
+    {
+        var shown = Update.Hashes.PictureIds().ToHashSet();
+        return [.. PicturesFromExports.Where(it => shown.Contains(it) || IsDeclined(it))];
+
+        bool IsDeclined(PictureId picture) =>
+            RemovedByStaff.Contains(new PostLabelOrAttachment(PostLabelOrAttachment.Picture, picture.Value));
     }
 
     /// <summary>True if staff have the last word, or the post has an erased text.</summary>
@@ -161,12 +198,11 @@ internal sealed record PostHistory
         };
     }
 
-    private PostHistory With(UpdateEvent change, PostWriter writer) =>
+    private PostHistory With(UpdateEvent change, Update after, PostWriter writer) =>
         change switch
         {
-            UpdateDrafted drafted => (this with { TextWrittenBy = writer }).WithWrittenContent(drafted.Said, writer),
-            UpdateEdited edited => WithWrittenContent(edited.Said, writer),
-            UpdateRevised revised => WithWrittenContent(revised.Said, writer),
+            UpdateDrafted => (this with { TextWrittenBy = writer }).WithWrittenContent(after, writer),
+            UpdateEdited or UpdateRevised => WithWrittenContent(after, writer),
             WriterChanged changed => With(changed),
             OriginalChanged changed => this with { LatestOriginals = OriginalVersion.After(LatestOriginals, changed) },
             OriginalLinkErased erased => WithAttachmentsReplaced(erased.Attached),
@@ -179,18 +215,25 @@ internal sealed record PostHistory
             _ => this,
         };
 
-    private PostHistory WithWrittenContent(ContentHashes contentHashes, PostWriter writer)
+    private PostHistory WithWrittenContent(Update written, PostWriter writer)
     {
+        var contentHashes = written.Hashes;
         var before = PostLabelOrAttachment.AllOf(Update.Hashes);
         var after = PostLabelOrAttachment.AllOf(contentHashes);
         var added = after.Except(before).Select(it => KeyValuePair.Create(it, writer));
-        var history = this with { WriterByPart = WriterByPart.SetItems(added) };
-        history = history.WithTakenOriginal(contentHashes, writer);
+
+        // Once a source has changed an exported post, any export may be older than that.
+        var history = this with
+        {
+            WriterByPart = WriterByPart.SetItems(added),
+            TextWrittenBy = writer == PostWriter.Source ? writer : TextWrittenBy,
+        };
+        history = history.WithTakenOriginal(written, writer);
         return writer switch
         {
             PostWriter.Staff => history with
             {
-                IsEditedByStaff = IsEditedByStaff || !contentHashes.DiffersOnlyInLabels(Update.Hashes),
+                IsMaterialSetByStaff = IsMaterialSetByStaff || contentHashes.Material != Update.Hashes.Material,
                 RemovedByStaff = RemovedByStaff.Union(before).Except(after),
             },
             PostWriter.Export => history with
@@ -203,19 +246,19 @@ internal sealed record PostHistory
         };
     }
 
-    private PostHistory WithTakenOriginal(ContentHashes contentHashes, PostWriter writer)
+    private PostHistory WithTakenOriginal(Update written, PostWriter writer)
     {
-        // A source also changes the pictures of a text that staff have edited.
-        var keepsText = writer == PostWriter.Source && contentHashes.Texts.SequenceEqual(Update.Hashes.Texts);
-        if (writer == PostWriter.Staff || writer != TextWrittenBy || keepsText)
+        // An update that is taken over still loses pictures, files and links, and that is no version of its original.
+        var onlyLoses = Update.IsTakenOver && written.ImportOrigin?.Said == Update.ImportOrigin?.Said;
+        if (writer == PostWriter.Staff || writer != TextWrittenBy || onlyLoses)
         {
             return this;
         }
 
-        var ownPictures = contentHashes
-            .Pictures()
-            .RemoveAll(it => WriterByPart.GetValueOrDefault(new(PostLabelOrAttachment.Picture, it.Id.Value)) != writer);
-        return this with { LatestOriginals = [new(writer, contentHashes.WithPictures(ownPictures), IsSummary: null)] };
+        var hashes = written.Hashes with { Texts = written.Following.WithoutTranslations(written.Hashes.Texts) };
+        var ownPictures = hashes.Pictures().RemoveAll(it => AddedBy(PostLabelOrAttachment.Picture, it.Id.Value) != writer);
+        OriginalVersion version = new(writer, hashes.WithPictures(ownPictures), !written.ImportOrigin?.IsWhole);
+        return this with { LatestOriginals = [version] };
     }
 
     /// <summary>The byline is stored with the link, and outlives it.</summary>

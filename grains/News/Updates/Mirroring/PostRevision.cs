@@ -14,7 +14,8 @@ internal sealed class PostRevision
         _writer = writer;
         _storedContent = storedContent;
         History = history;
-        if (writer > history.TextWrittenBy)
+        var isOutrankedBySource = writer == PostWriter.Export && history.Update.Following.IsFromExport;
+        if (writer > history.TextWrittenBy && !isOutrankedBySource)
         {
             WriterTakeoverEvent = new(writer, [.. storedContent.Media.Select(HashOf)]);
             History = history.With(WriterTakeoverEvent);
@@ -29,11 +30,19 @@ internal sealed class PostRevision
 
     private bool IsCurrentTextWriter => _writer == History.TextWrittenBy;
 
+    private ImmutableArray<UpdateText> OriginalTexts =>
+        History.Update.Following.WithoutTranslations(_storedContent.Texts);
+
     /// <summary>Adds to a change what others gave the update, and leaves out the labels that staff removed.</summary>
-    public UpdateChange MergeWithOtherWritersParts(UpdateChange sentChange) =>
-        sentChange with
+    public UpdateChange MergeWithOtherWritersParts(UpdateChange sentChange)
+    {
+        // A source that has changed an exported post reports everything but its tags.
+        var isLeftToSource = History.TextWrittenBy == PostWriter.Source;
+        var hasNewTexts = IsCurrentTextWriter && !(sentChange.Texts ?? []).SequenceEqual(OriginalTexts);
+        return sentChange with
         {
-            Texts = IsCurrentTextWriter ? sentChange.Texts : null,
+            // Translations leave with the text that they translate, and wait for staff.
+            Texts = hasNewTexts ? sentChange.Texts : null,
             Then = IsCurrentTextWriter ? sentChange.Then : null,
             Topics = MergeLabels(PostLabelOrAttachment.Topic, sentChange.Topics, _storedContent.Topics),
             Tags = MergeLabels(
@@ -43,15 +52,17 @@ internal sealed class PostRevision
                 UpdateContentLimits.TagsItems
             ),
             Networks = MergeLabels(PostLabelOrAttachment.Network, sentChange.Networks, _storedContent.Networks),
-            Files = MergeFiles(sentChange.Files ?? []),
-            Pictures = MergePictures(sentChange.Pictures ?? []),
+            Material = History.IsMaterialSetByStaff ? null : sentChange.Material,
+            IsNoMaterial = !History.IsMaterialSetByStaff && sentChange.IsNoMaterial,
+            Files = isLeftToSource ? null : MergeFiles(sentChange),
+            Pictures = isLeftToSource ? null : MergePictures(sentChange.Pictures ?? []),
             Media = sentChange.Media is { } media ? MergeMedia(media) : null,
         };
+    }
 
     private static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
 
-    private bool IsAddedByOthers(string kind, string value) =>
-        History.WriterByPart.GetValueOrDefault(new PostLabelOrAttachment(kind, value)) != _writer;
+    private bool IsAddedByOthers(string kind, string value) => History.AddedBy(kind, value) != _writer;
 
     private ImmutableArray<T>? MergeLabels<T>(
         string kind,
@@ -74,10 +85,14 @@ internal sealed class PostRevision
         return isUnchanged ? stored : labels;
     }
 
-    /// <summary>An import only adds files, because it may run without the uploads folder.</summary>
-    private ImmutableArray<FileId> MergeFiles(ImmutableArray<FileId> sentFiles)
+    /// <summary>An import may run without the uploads folder, so its files leave only with the links to them.</summary>
+    private ImmutableArray<FileId> MergeFiles(UpdateChange sentChange)
     {
-        var storedFiles = _storedContent.Files.Select(it => it.Id);
+        var sentFiles = sentChange.Files ?? [];
+        var hasWrittenText = IsCurrentTextWriter && WriterTakeoverEvent is null;
+        var textsBefore = hasWrittenText ? OriginalTexts : [];
+        var unlinked = PostLinks.FindUnlinked(_storedContent.Files, textsBefore, sentChange.Texts ?? []);
+        var storedFiles = _storedContent.Files.Except(unlinked).Select(it => it.Id);
         if (_writer == PostWriter.Export)
         {
             return [.. storedFiles.Union(sentFiles)];

@@ -51,9 +51,13 @@ internal sealed partial record Update
     [JsonIgnore]
     private bool HasEnded => State == UpdateState.Merged || (State == UpdateState.Withdrawn && !MayReturn);
 
+    /// <summary>A new picture or caption may show or name somebody whom staff have removed.</summary>
+    [JsonIgnore]
+    private bool TakesNewPictures => !ImportedPictures.IsDeclined && !IsTakenOver && !HasErasedWords;
+
     /// <inheritdoc cref="IUpdateMirroring.CanImportPictures"/>
     public bool TakesImportedPictures() =>
-        State == UpdateState.Unknown || (ImportOrigin is not null && !HasEnded && ImportedPictures.TakesNewPictures());
+        State == UpdateState.Unknown || (ImportOrigin is not null && !HasEnded && TakesNewPictures);
 
     /// <summary>
     /// Imports an item, and stores only the texts that the update takes. Any other could never be erased.
@@ -76,8 +80,8 @@ internal sealed partial record Update
 
     /// <summary>
     /// Imports an item, or its new version. The first version is published unless it is held; later ones are revisions.
-    /// Updates that staff have withdrawn, merged or erased are not changed, and neither are texts that they edited. If
-    /// two sources have the same item, only the one that the update came from counts, until that is no longer polled.
+    /// Updates that staff have withdrawn, merged or erased are not changed, and one that they have taken over only loses
+    /// pictures. If two sources have the same item, only the update's own counts, until that is no longer polled.
     /// </summary>
     /// <param name="hasErasedPicture">True if a picture that the source gave it has been erased.</param>
     public Decision<UpdateEvent> ImportPost(
@@ -105,33 +109,25 @@ internal sealed partial record Update
             return WithdrawForPassword(passwordReason.Hash, now);
         }
 
-        var origin = IsLinkErased ? new ImportedFrom(from.Source, LinkHash: null, from.Said) : from;
+        var origin = IsLinkErased ? from with { LinkHash = null } : from;
+        var lacksPictures = MayKnowPictures(news) ? news.LacksPictures : null;
         return ReturnWithOriginal(now)
             .Then(events => With(events).ReviseFromSource(news, origin, hashes, hasErasedPicture, now))
-            .Then(_ => CountPictures(hasErasedPicture || ImportedPictures.IsDeclined ? false : news.LacksPictures));
+            .Then(events => With(events).ShowAgainIfUpToDate(news, from, now))
+            .Then(_ => CountPictures(hasErasedPicture || ImportedPictures.IsDeclined ? false : lacksPictures));
     }
 
-    /// <summary>
-    /// True if an item may have a text that the update does not take, because staff have edited its own.
-    /// </summary>
+    /// <summary>True if an item may have a text that the update does not take.</summary>
     public bool MustBeComparedWith(ImportedNews news) =>
-        Follows(news)
-        && news is { IsProtected: false, HasSameText: false }
-        && !Hashes.Texts.SequenceEqual([ImportOrigin!.Said]);
+        Follows(news) && news is { IsProtected: false, HasSameText: false } && (IsTakenOver || KeepsBodyAgainst(news));
+
+    /// <summary>An excerpt never replaces a whole text.</summary>
+    public bool KeepsBodyAgainst(ImportedNews news) => news.Reading.IsSummary && ImportOrigin is { IsWhole: true };
 
     public Decision<UpdateEvent> WithdrawForPassword(string reasonHash, DateTimeOffset now) =>
         State is UpdateState.Draft or UpdateState.Published || AwaitsComparison
             ? new UpdateWithdrawn(reasonHash, now, AtSource: true) { ForPassword = true }
             : Decision.AlreadySo;
-
-    /// <summary>For a post that its website has: it is withdrawn while it has a password, and returns otherwise.</summary>
-    public Decision<UpdateEvent> FollowPassword(bool isProtected, DateTimeOffset now)
-    {
-        var decision = isProtected ? WithdrawForPassword(passwordReason.Hash, now) : ReturnWithOriginal(now);
-        StoredText[] reasons = [passwordReason, ComparisonReason];
-        var reasonHash = With(decision.Events).ReasonHash;
-        return decision.Storing(reasons.Where(it => it.Hash == reasonHash));
-    }
 
     /// <summary>A mirror that has taken the update over deletes it itself.</summary>
     public Decision<UpdateEvent> WithdrawForAbsence(string reasonHash, DateTimeOffset now)
@@ -183,6 +179,16 @@ internal sealed partial record Update
     private bool Follows(ImportedNews news) =>
         ImportOrigin is not null && (news.Source == ImportOrigin.Source || news.InPlaceOf == ImportOrigin.Source);
 
+    /// <summary>An excerpt lacks the photos of the whole text, and a feed those that an export has brought.</summary>
+    private bool MayKnowPictures(ImportedNews news) =>
+        !KeepsBodyAgainst(news) && (!Following.IsFromExport || news.Reading.HasAllPhotos);
+
+    private Decision<UpdateEvent> ShowAgainIfUpToDate(ImportedNews news, ImportedFrom from, DateTimeOffset now)
+    {
+        var isUpToDate = !IsTakenOver && !KeepsBodyAgainst(news) && Hashes.Texts.Contains(from.Said);
+        return isUpToDate ? ShowAgainIfHidden(now) : Decision.AlreadySo;
+    }
+
     private Decision<UpdateEvent> CountPictures(bool? lacksPictures) =>
         lacksPictures is { } hasMore && hasMore != LacksPictures
             ? new OriginalPicturesCounted(hasMore)
@@ -220,15 +226,23 @@ internal sealed partial record Update
     )
     {
         var pictures = hasErasedPicture ? ImportedPictures with { IsDeclined = true } : ImportedPictures;
-        var knowsPictures = news.Photos is not null || news.Picture is not null || news.HasLostPicture;
-        var content = knowsPictures ? pictures.Follow(Hashes, hashes.Pictures()) : Hashes;
+        var namesPictures = news.Photos is not null || news.Picture is not null || news.HasLostPicture;
+        var keepsAttachments = IsTakenOver || news.HasSameText;
+        var content = keepsAttachments ? Hashes : Hashes with { Files = hashes.Files, Attached = hashes.Attached };
+        if (namesPictures && MayKnowPictures(news))
+        {
+            content = pictures.Follow(content, hashes.Pictures(), takesNew: TakesNewPictures && !hasErasedPicture);
+        }
 
         // A URL is often made from the title, so it can have the name that the correction removes.
         var hasNewLink = !news.HasSameText && from.LinkHash is not null && from.LinkHash != ImportOrigin!.LinkHash;
         if (TakesTextOf(news, from))
         {
             var hasNewOrigin = hasNewLink || from.Source != ImportOrigin!.Source;
-            return CreateSourceEdit(content with { Texts = hashes.Texts }, hasNewOrigin ? from : null, now);
+            var newOrigin = hasNewOrigin ? from : from with { LinkHash = ImportOrigin!.LinkHash };
+
+            // Translations leave with the text that they translate, and wait for staff.
+            return CreateSourceEdit(content with { Texts = hashes.Texts }, newOrigin, now);
         }
 
         if (State == UpdateState.Published && hasNewLink && MayReplaceLinkOnly(from))
@@ -244,13 +258,13 @@ internal sealed partial record Update
     private bool TakesTextOf(ImportedNews news, ImportedFrom from)
     {
         var isChanged = from.Said != ImportOrigin!.Said && !news.HasSameText;
-        var isUnedited = Hashes.Texts.SequenceEqual([ImportOrigin.Said]);
         var unmarkedHash = StoredTextFactory.Hash(news.Text.Title, ExcerptMark.RemoveFrom(news.Text.Body));
         var wasErased = IsRedacted(from.Said.Hash) || IsRedacted(unmarkedHash);
-        return State != UpdateState.Deleted && isChanged && isUnedited && !wasErased;
+        return State != UpdateState.Deleted && isChanged && !IsTakenOver && !wasErased;
     }
 
-    private UpdateEvent CreateSourceEdit(ContentHashes content, ImportedFrom? origin, DateTimeOffset now) =>
+    /// <summary>The event with which the website gives the update this content.</summary>
+    public UpdateEvent CreateSourceEdit(ContentHashes content, ImportedFrom? origin, DateTimeOffset now) =>
         IsPublishedOrHidden
             ? new UpdateRevised(Revision + 1, content, now, AtSource: true, origin)
             : new UpdateEdited(content, AtSource: true, origin);
@@ -262,8 +276,7 @@ internal sealed partial record Update
     private bool MayReplaceLinkOnly(ImportedFrom from)
     {
         var isSameAtSource = from.Source == ImportOrigin?.Source && from.Said == ImportOrigin.Said;
-        var isUnedited = Hashes.Texts.SequenceEqual([from.Said]);
-        return isSameAtSource && isUnedited && Revision > 1 && FormerOriginHashes.IsEmpty;
+        return isSameAtSource && !IsTakenOver && Revision > 1 && FormerOriginHashes.IsEmpty;
     }
 
     /// <summary>Remembers a replaced URL, so that it is erased with the earlier texts.</summary>

@@ -13,8 +13,6 @@ namespace NetworkBackend.Updates;
 /// <para>Changes by staff take precedence over the mirror's. When the server ignores a mirror's request for that
 /// reason, it still responds with <c>200</c>, so that one edited post does not stop the mirror's nightly
 /// synchronisation.</para>
-/// <para>Rejected alternative: Merging the mirror's changes with those of staff. The merge could bring back a name that
-/// staff had removed.</para>
 /// </remarks>
 internal sealed partial record Update
 {
@@ -22,8 +20,7 @@ internal sealed partial record Update
 
     /// <summary>True if no program can mirror a post into it.</summary>
     [JsonIgnore]
-    public bool IsLockedAgainstMirroring =>
-        Mirror is not { IsTakenOver: false } || UnredactedTexts.Length < Hashes.Texts.Length;
+    public bool IsLockedAgainstMirroring => Mirror is not { IsLocked: false } || IsTakenOver;
 
     /// <summary>True from its program's deletion until that program reinstates it.</summary>
     [JsonIgnore]
@@ -203,7 +200,7 @@ internal sealed partial record Update
             _ => new UpdateWithdrawn(reasonHash, now, AtSource: true),
         };
 
-    private static UpdateEvent MarkEditAsFromSource(UpdateEvent change) =>
+    public static UpdateEvent MarkEditAsFromSource(UpdateEvent change) =>
         change switch
         {
             UpdateEdited edited => edited with { AtSource = true },

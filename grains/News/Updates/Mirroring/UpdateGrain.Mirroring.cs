@@ -1,5 +1,7 @@
+using NetworkBackend.Centres;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Sources;
 
 namespace NetworkBackend.Updates;
 
@@ -13,7 +15,8 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
     )
     {
         await BlockReimportOfRemovedPost(news.Owner, sentTexts: [], news.Source, externalId: null, cancellation);
-        var hashed = await HashNews(news, cancellation);
+        var stored = Committed;
+        var hashed = HashedNews.Of(news, stored, await history.ReadContent(stored.Hashes, cancellation));
         var hasErasedPicture = await HasErasedImportedPicture(news.Owner, cancellation);
         activationLimit.MarkUsedAndEvictOldest();
         return await Execute(
@@ -33,7 +36,8 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
             }
 
             var postHistory = await lookup.LoadPostHistory(Id, cancellation);
-            return await originals.PlanComparison(postHistory, before.With(events), news.ToOriginal(), cancellation);
+            var original = news.ToOriginal() with { NewTexts = hashed.Texts };
+            return await originals.PlanComparison(postHistory, before.With(events), original, cancellation);
         }
     }
 
@@ -111,27 +115,40 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
             cancellation
         );
 
-    public async Task FollowExportedPost(LiveOriginal post, CancellationToken cancellation)
+    public async Task<bool> AttachSource(SourceId source, string? link, CancellationToken cancellation)
     {
         await Read(cancellation);
         var postHistory = await lookup.LoadPostHistory(Id, cancellation);
-        if (postHistory.TextWrittenBy != PostWriter.Export)
-        {
-            return;
-        }
-
-        await Execute(
-            CommandOfOwner("follow"),
-            update => update.FollowPassword(post.IsProtected, Clock.Now()),
+        var outcome = await Execute(
+            CommandOfOwner("attach-source"),
+            update => update.AttachSource(postHistory, source, link),
             cancellation,
-            CommandOptions.SkipsEmptyCommand,
-            erasure: new(PlanComparison, BasisOf: it => it.PlanningBasis)
+            CommandOptions.SkipsEmptyCommand
+        );
+        return outcome.Succeeded ? outcome.Position > 0 : throw StorageException.Contended();
+    }
+
+    public Task<Outcome<UpdateView>> FollowOriginal(Command command, CancellationToken cancellation)
+    {
+        return Execute(
+            command,
+            (update, viewer) => update.FollowAgain(viewer),
+            cancellation,
+            erasure: new(PlanReturn, BasisOf: it => it.PlanningBasis)
         );
 
-        async Task<Decision<UpdateEvent>> PlanComparison(Update before, ImmutableArray<UpdateEvent> events) =>
-            post.IsProtected
-                ? Decision.AlreadySo
-                : await originals.PlanComparison(postHistory, before.With(events), post.ToOriginal(), cancellation);
+        async Task<Decision<UpdateEvent>> PlanReturn(Update before, ImmutableArray<UpdateEvent> events)
+        {
+            if (events.IsEmpty)
+            {
+                return Decision.AlreadySo;
+            }
+
+            var postHistory = await lookup.LoadPostHistory(Id, cancellation);
+            var closed = await GrainFactory.ClosedAmong([before.Owner], command.By, cancellation);
+            var plan = await originals.PlanFollowing(postHistory, before.With(events), cancellation);
+            return plan.RefuseIfCentreClosed(closed, before.CentresJoiningWith);
+        }
     }
 
     public async Task<bool> WithdrawPrivatePost(CancellationToken cancellation)
@@ -237,13 +254,6 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         }
     }
 
-    private async Task<HashedNews> HashNews(ImportedNews news, CancellationToken cancellation)
-    {
-        var hashes = Committed.Hashes;
-        var shown = hashes.Gallery is { IsEmpty: false } ? (await history.CurrentContent(cancellation)).Gallery : [];
-        return HashedNews.Of(news, shown, hashes);
-    }
-
     private async Task<bool> HasErasedImportedPicture(OrganisationId owner, CancellationToken cancellation)
     {
         var copies = Committed.ImportedPictures.Copies.Select(it => it.Id);
@@ -331,7 +341,9 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         CancellationToken cancellation
     )
     {
-        ReadOriginal original = new(PostWriter.Mirror, post.Draft.Content) { KnowsPictures = post.Conflicting is null };
+        var files = await lookup.FindFiles(post.Draft.Owner, post.Draft.Files, cancellation);
+        var content = post.Draft.Content with { Files = files };
+        ReadOriginal original = new(PostWriter.Mirror, content) { KnowsPictures = post.Conflicting is null };
         await CompareWithOriginal(original, isNeeded: it => it.MustBeComparedWith(post), cancellation);
 
         var current = await Read(cancellation);

@@ -1,15 +1,22 @@
+using NetworkBackend.Files;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
 /// <summary>A post as its website has it now.</summary>
-/// <param name="Content">Its texts, pictures and byline.</param>
+/// <param name="Content">Its texts, pictures, files, films, sound, tags and byline.</param>
 internal sealed record ReadOriginal(PostWriter Writer, UpdateContent Content)
 {
     public ItemReading Reading { get; init; } = ItemReading.Whole;
 
     /// <summary>False if the content says nothing about its pictures.</summary>
     public bool KnowsPictures { get; init; } = true;
+
+    /// <summary>The same for its films and sound.</summary>
+    public bool KnowsMedia { get; init; } = true;
+
+    /// <summary>The texts that the same command is about to store for the update.</summary>
+    public ImmutableArray<StoredText> NewTexts { get; init; } = [];
 }
 
 /// <summary>Decides what a new version of its original means for an update that does not follow it. Pure.</summary>
@@ -45,24 +52,56 @@ internal sealed record OriginalComparison(
             || PostWords.HasLostShownWord(ComparableWords(Before), CurrentContent(), Shown);
     }
 
+    /// <summary>The update's content without the files, links and tags that its original has lost.</summary>
+    /// <param name="stored">All of the update's content.</param>
+    public UpdateContent WithoutLostParts(UpdateContent stored, PostHistory history)
+    {
+        var current = CurrentContent();
+        var before = Before is { Texts.IsEmpty: false } && !Current.Reading.IsRepeated ? Before : current;
+        var comparable = ComparableWords(before).Texts;
+        var lostLinks = PostLinks.AddressesIn(comparable).Except(PostLinks.AddressesIn(current.Texts)).ToHashSet();
+        var lostMedia = before.Media.Select(it => it.Url).Except(current.Media.Select(it => it.Url));
+        var unlinked = PostLinks.FindUnlinked(stored.Files, comparable, current.Texts);
+        return stored with
+        {
+            Texts = [.. stored.Texts.Select(it => it with { Body = PostLinks.Unlink(it.Body, lostLinks) })],
+            Tags = stored.Tags.RemoveAll(it => IsOwn(PostLabelOrAttachment.Tag, it) && !current.Tags.Contains(it)),
+            Files = stored.Files.RemoveAll(it => IsLost(it) && !current.Files.Any(sent => sent.Id == it.Id)),
+            Media = stored.Media.RemoveAll(it => lostMedia.Contains(it.Url)),
+        };
+
+        bool IsOwn(string kind, string value) => history.AddedBy(kind, value) == Current.Writer;
+
+        bool IsLost(AttachedFile file) =>
+            history.AddedBy(PostLabelOrAttachment.File, file.Id.Value) == PostWriter.Export
+                ? unlinked.Contains(file)
+                : IsOwn(PostLabelOrAttachment.File, file.Id.Value);
+    }
+
     /// <summary>The current version, without any word that may have been erased here.</summary>
     public UpdateContent ContentToKeep() =>
-        AsStored(Update.HasErasedAnything ? PostWords.KeepSharedWords(Shown, CurrentContent()) : CurrentContent());
+        AsStored(Update.HasErasedWords ? PostWords.KeepSharedWords(Shown, CurrentContent()) : CurrentContent());
 
     /// <summary>What is compared of a content, in the form in which an original is stored.</summary>
     public static UpdateContent AsStored(UpdateContent content)
     {
         var texts = content.Texts.Select(it => it with { Body = it.Body.TrimEnd() + OriginalEnding });
-        return PostWords.ContentOf([.. texts]).WithPictures(content.Pictures).WithByline(content.Byline);
+        var stored = PostWords.ContentOf([.. texts]).WithPictures(content.Pictures).WithByline(content.Byline);
+        return stored with { Files = content.Files, Media = content.Media };
     }
 
     public static bool AreSame(UpdateContent one, UpdateContent other) =>
         AsStored(one).Texts.SequenceEqual(AsStored(other).Texts)
         && one.Pictures.SequenceEqual(other.Pictures)
+        && one.Files.SequenceEqual(other.Files)
+        && one.Media.SequenceEqual(other.Media)
         && one.Byline == other.Byline;
 
-    private UpdateContent CurrentContent() =>
-        Current.KnowsPictures ? Current.Content : Current.Content.WithPictures(Before?.Pictures ?? []);
+    private UpdateContent CurrentContent()
+    {
+        var content = Current.KnowsMedia ? Current.Content : Current.Content with { Media = Before?.Media ?? [] };
+        return Current.KnowsPictures ? content : content.WithPictures(Before?.Pictures ?? []);
+    }
 
     private UpdateContent ComparableWords(UpdateContent before)
     {

@@ -57,8 +57,7 @@ internal sealed class OriginalErasure(UpdateHistory history, UpdateLookup lookup
     {
         var update = erasure.After;
         var linksByHash = await ReadLinks(erasure, cancellation);
-        var isImported = update.FirstPublished is not null || update.Mirror is not null;
-        var mayGetLink = isImported && !update.IsLinkErased;
+        var mayGetLink = update.ComesFromWebsite && !update.IsLinkErased;
         var isNewLink = !erasure.IsFromWebsite && !linksByHash.ContainsValue(shown.OriginalUrl ?? "");
         var dropsShownLink = shown.OriginalUrl is not null && !isNewLink;
         if (linksByHash.Count == 0 && !mayGetLink && !dropsShownLink)
@@ -129,8 +128,7 @@ internal sealed class OriginalErasure(UpdateHistory history, UpdateLookup lookup
     {
         var update = erasure.After;
         steps.HashesToErase.UnionWith(update.Originals.SelectMany(it => it.Said.StoredTextHashes()));
-        var hasOriginal = update.FirstPublished is not null || update.Mirror is not null;
-        if (!hasOriginal || erasure.IsFromWebsite || shown.Texts.IsEmpty)
+        if (!update.ComesFromWebsite || erasure.IsFromWebsite || shown.Texts.IsEmpty)
         {
             return;
         }

@@ -1,6 +1,6 @@
 namespace NetworkBackend.Updates;
 
-/// <summary>The website has a version that the update does not take, because staff have edited it.</summary>
+/// <summary>The website has a version that the update does not take, usually because it is taken over.</summary>
 /// <param name="Writer">Who read it there. Each reads in its own way, so only its own versions are compared.</param>
 /// <param name="Said">That version.</param>
 /// <param name="IsSummary">True for a summary; null if it replaces a version of which that is not known.</param>

@@ -1,7 +1,7 @@
 namespace NetworkBackend.Updates;
 
 /// <summary>The latest version of an original that one writer has read, as a summary or as a whole post.</summary>
-/// <param name="IsSummary">Null if no event says so, as for a version that the update took.</param>
+/// <param name="IsSummary">Null if no event says so, as for a mirror's version that the update took.</param>
 internal sealed record OriginalVersion(PostWriter Writer, ContentHashes Said, bool? IsSummary)
 {
     /// <summary>The latest versions after one that the update did not take.</summary>

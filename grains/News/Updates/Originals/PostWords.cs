@@ -39,7 +39,7 @@ internal static partial class PostWords
     }
 
     /// <summary>
-    /// What the update shows, with gaps for the words that its original lacks. That is enough for the next comparison,
+    /// What the update shows, without the words and links that its original lacks. That is enough for the next comparison,
     /// and has nothing that was erased here.
     /// </summary>
     public static UpdateContent KeepSharedWords(UpdateContent shown, UpdateContent original)
@@ -47,12 +47,19 @@ internal static partial class PostWords
         var unused = CountWords(original);
         ImmutableArray<UpdateText> texts =
         [
-            .. shown.Texts.Select(it => new UpdateText(it.Language, Mask(it.Title), Mask(PlainBodyOf(it)))),
+            .. shown.Texts.Select(it => new UpdateText(it.Language, Mask(it.Title), MaskBody(it))),
         ];
         var pictures = shown
             .Pictures.IntersectBy(original.Pictures.Select(it => it.Id), it => it.Id)
             .Select(it => new UpdatePicture(it.Id, Mask(it.Caption ?? ""), Mask(it.Credit ?? "")));
-        return ContentOf(texts).WithPictures(pictures).WithByline(Mask(shown.Byline ?? ""));
+        var shared = ContentOf(texts).WithPictures(pictures).WithByline(Mask(shown.Byline ?? ""));
+        return shared with { Media = [.. shown.Media.IntersectBy(original.Media.Select(it => it.Url), it => it.Url)] };
+
+        string MaskBody(UpdateText text)
+        {
+            var links = PostLinks.AddressesIn([text]).Intersect(PostLinks.AddressesIn(original.Texts));
+            return Mask(PlainBodyOf(text)) + string.Concat(links.Select(it => $" [{Gap}](<{it}>)"));
+        }
 
         string Mask(string passage) => WordPattern().Replace(passage, it => TryUse(it.Value) ? it.Value : Gap);
 

@@ -35,7 +35,7 @@ internal sealed partial record Update
 
     /// <summary>True if words were erased from it, which its original may still have.</summary>
     [JsonIgnore]
-    public bool HasErasedAnything => !Redactions.IsEmpty || !ErasedDraftHashes.IsEmpty;
+    public bool HasErasedWords => Redactions.Any(it => !it.Hashes.IsEmpty) || !ErasedDraftHashes.IsEmpty;
 
     /// <summary>True if it has a text that is public, or can become so.</summary>
     [JsonIgnore]
@@ -51,6 +51,10 @@ internal sealed partial record Update
     /// <summary>A draft is hidden too, so that neither a schedule nor a program publishes it unread.</summary>
     public Decision<UpdateEvent> HideForComparison(DateTimeOffset now) =>
         MayShowText ? CreateHidingEvent(now) : Decision.AlreadySo;
+
+    /// <summary>For an update that has just taken its original's text, so that nothing is left to compare.</summary>
+    public Decision<UpdateEvent> ShowAgainIfHidden(DateTimeOffset now) =>
+        AwaitsComparison ? new UpdateReinstated(now) : Decision.AlreadySo;
 
     /// <param name="compared">The number of the original that staff have read; null if they do not say so.</param>
     public Decision<UpdateEvent> EndComparison(UpdateViewer viewer, int? compared, DateTimeOffset now)

@@ -170,15 +170,9 @@ internal sealed class UpdateParts : IPublicParts<Update, UpdateEvent>
         var update = write.State;
 
         // Without an origin, the event would make a text that staff have edited the source's own.
-        var origin =
-            update.ImportOrigin is { } from && update.Hashes.Texts.SequenceEqual([from.Said])
-                ? null
-                : update.ImportOrigin;
-        return update.CreateContentEvent(hashes, write.Now) switch
-        {
-            UpdateRevised revised when write.IsAtSource => revised with { AtSource = true, Imported = origin },
-            UpdateEdited edited when write.IsAtSource => edited with { AtSource = true, Imported = origin },
-            var byStaff => byStaff,
-        };
+        var origin = update.IsTakenOver ? update.ImportOrigin : null;
+        return write.IsAtSource
+            ? update.CreateSourceEdit(hashes, origin, write.Now)
+            : update.CreateContentEvent(hashes, write.Now);
     }
 }

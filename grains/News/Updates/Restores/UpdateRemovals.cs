@@ -22,7 +22,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     private const string CoPublisherRemoved = "co-publisher-removed";
     private const string InvitationEnded = "invitation-ended";
     private const string NetworkRemoved = "network-removed";
-    private const string MirroringEnded = "mirroring-ended";
+    private const string TakenOver = "mirroring-ended";
     private const string Delayed = "delayed";
     private const string MembersOnly = "members-only";
     private const string PasswordSet = "password-set";
@@ -71,11 +71,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             .. after.State == UpdateState.Published
                 ? []
                 : Removal.ForFlagChange(Unscheduled, before.PublishAt is null, after.PublishAt is null),
-            .. Removal.ForFlagChange(
-                MirroringEnded,
-                before.Mirror is { IsTakenOver: true },
-                after.Mirror is { IsTakenOver: true }
-            ),
+            .. Removal.ForFlagChange(TakenOver, IsTakenOverByStaff(before), IsTakenOverByStaff(after)),
             .. Removal.RemovalsAndReversalsBetween(
                 RemovalsForScheduledPublication(before),
                 RemovalsForScheduledPublication(after)
@@ -101,8 +97,8 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             WithdrawnAtSource
                 when state.State is not (UpdateState.Unknown or UpdateState.Withdrawn or UpdateState.Deleted) =>
                 new UpdateWithdrawn(ReasonFor(removal).Hash, context.Now, AtSource: true),
-            MirroringEnded when state is { State: not UpdateState.Unknown, Mirror: not { IsTakenOver: true } } =>
-                state.CreateContentEvent(state.Hashes, context.Now),
+            TakenOver when state is { State: not UpdateState.Unknown, Following.IsEditedByStaff: false } =>
+                new FollowingChanged(IsTakenOver: true),
             OriginalChanged when state.ComparisonNumber < ComparisonNumberOf(removal) => state.HideForComparison(
                 context.Now
             ),
@@ -155,6 +151,9 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         ];
         return shown.Intersect(hashes).Any() ? state.Owner : null;
     }
+
+    private static bool IsTakenOverByStaff(Update update) =>
+        update.Mirror is { IsLocked: true } || (update.HasSender && update.Following.IsEditedByStaff);
 
     /// <summary>Never reversed, because a restore also loses the correction with which staff showed it again.</summary>
     private static Removal[] RemovalsForHiding(Update before, Update after) =>

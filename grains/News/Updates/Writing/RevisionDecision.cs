@@ -20,6 +20,9 @@ internal sealed record RevisionDecision(Update UpdateWhenPrepared, MergedContent
     /// <summary>Null unless the change comes from a mirror or an import.</summary>
     public PostRevision? MirrorOrImportRevision { get; init; }
 
+    /// <inheritdoc cref="Command.IsFromDesk"/>
+    public bool IsFromDesk { get; init; }
+
     /// <summary>The files to erase; null to keep earlier ones.</summary>
     public ReplacedFiles? FilesToErase { get; init; }
 
@@ -98,6 +101,8 @@ internal sealed record RevisionDecision(Update UpdateWhenPrepared, MergedContent
             )
             .WithFallbackRefusal(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
             .WithFallbackRefusal(UpdateContentFields.All.Check(Content.After, Content.Before))
+            .Then(events => update.TakeOver(events, change.TakesOver, IsFromDesk))
+            .Then(events => update.With(events).DiscardTranslations(change.DiscardsTranslations))
             .Then(events => update.With(events).EndComparison(viewer, change.ComparedOriginal, now))
             .Then(events => update.With(events).ReinviteDeclined(viewer, change.AskAgain))
             .Then(events => update.With(events).ApplyPublicationRequest(viewer, change.Then, publishing, now))

@@ -38,7 +38,7 @@ internal sealed partial record Update
         }
 
         UpdateEvent[] invited = [.. InvitationEvents(centres, members)];
-        if (ImportOrigin is not null && invited.Length > 0)
+        if (ImportOrigin is not null && !Following.IsFromExport && invited.Length > 0)
         {
             return UpdateRefusals.ImportedNotJoint;
         }
@@ -87,16 +87,10 @@ internal sealed partial record Update
         ?? CheckTextsNotRedacted(change, hashes);
 
     /// <summary>The event that gives the update this content.</summary>
-    public UpdateEvent CreateContentEvent(ContentHashes hashes, DateTimeOffset now, UpdateChangeKind? kind = null)
-    {
-        bool? onlyLabels = Mirror is not null && hashes.DiffersOnlyInLabels(Hashes) ? true : null;
-        if (IsPublishedOrHidden)
-        {
-            return new UpdateRevised(Revision + 1, hashes, now, Kind: kind) { OnlyLabels = onlyLabels };
-        }
-
-        return new UpdateEdited(hashes, Kind: kind) { OnlyLabels = onlyLabels };
-    }
+    public UpdateEvent CreateContentEvent(ContentHashes hashes, DateTimeOffset now, UpdateChangeKind? kind = null) =>
+        IsPublishedOrHidden
+            ? new UpdateRevised(Revision + 1, hashes, now, Kind: kind)
+            : new UpdateEdited(hashes, Kind: kind);
 
     /// <summary>Checks the resulting content, because another change may have come first.</summary>
     private static Refusal? CheckMembersOnlyHasNetwork(ContentHashes hashes) =>

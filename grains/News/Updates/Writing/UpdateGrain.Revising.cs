@@ -51,7 +51,8 @@ internal sealed partial class UpdateGrain : IUpdateRevising
     )
     {
         var revision = await PrepareRevision(command.By, change, post, cancellation);
-        revision = revision with { Review = await ReviewRevision(command, revision, cancellation) };
+        var review = await ReviewRevision(command, revision, cancellation);
+        revision = revision with { Review = review, IsFromDesk = command.IsFromDesk };
         var outcome = change.ErasesEarlier
             ? await CorrectAndEraseEarlierRevisions(command, revision, number: null, cancellation)
             : await Execute(

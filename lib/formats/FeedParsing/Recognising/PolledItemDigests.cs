@@ -27,6 +27,10 @@ internal static partial class PolledItemDigests
             WithoutPictureUrls(item.ContentHtml),
             WithoutPictureUrls(item.SummaryHtml)
         );
+
+        // The query of a file's URL can be a signature too.
+        var files = item.Media.Where(it => !Enclosures.IsPicture(it)).Select(it => it.Url.Split('?')[0]);
+        original = string.Join('\u0001', files.Prepend(original));
         return Digest.Of(VisiblePost.HasHiddenParts(item) ? $"{original}\u0001visible" : original, DigestLength);
     }
 

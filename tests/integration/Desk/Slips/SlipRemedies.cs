@@ -15,6 +15,7 @@ internal static class SlipRemedies
             ["saveItem na"] = "removeItem",
             ["saveItem vis-igjen"] = "removeItem",
             ["saveItem uten"] = "saveItem publiser",
+            ["followItemAgain"] = "saveItem",
             ["restoreItem"] = "removeItem",
             ["copyItem"] = "removeItem",
             ["correctWithdrawal"] = "correctWithdrawal",

@@ -6,7 +6,7 @@ internal sealed partial class Story
     private async Task WalkMirroring()
     {
         var postPath = $"/v1/external-updates/{_owner}/post-17";
-        await Put(
+        var post = await Put(
             postPath,
             new
             {
@@ -15,6 +15,9 @@ internal sealed partial class Story
                 originalDate = "2021-05-17T12:00:00+02:00",
             }
         );
+        var updatePath = $"/v1/updates/{post.Text("id")}";
+        await gateway.Operator.Patch(updatePath, new { byline = "Styret" }, IfMatch.Any).IsStatus(200);
+        await Post($"{updatePath}/follow", tagOf: updatePath);
         await Get(postPath);
         await Get($"/v1/external-updates/{_owner}");
         await Delete(postPath);

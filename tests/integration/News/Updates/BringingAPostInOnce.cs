@@ -71,7 +71,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         var id = (await Send("Bål", "Navngitt")).Text("id");
         using var staff = await Visitor.SignInAt(Gateway, Centre);
         await staff.Open($"/desk/{Centre}/saker/{id}");
-        staff.Shows("kom fra nettstedet deres");
+        staff.Shows("Rett saken på nettsiden");
         var tags = staff.Page.QuerySelector("input[value=friluft]")!.GetAttribute("name")!;
         await staff.Press("Lagre endringen", (tags, null), ("nye-emneord", "kaffe"));
 

@@ -1,9 +1,12 @@
 using System.Text;
+using AngleSharp.Dom;
+using AngleSharp.Html.Dom;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.StaffTasks;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Files;
 using NetworkBackend.Tests.Gateway.Conventions;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Site;
@@ -13,7 +16,7 @@ using NetworkBackend.Tests.Sources.WordPress;
 namespace NetworkBackend.Tests.Updates;
 
 /// <summary>
-/// Staff edit or erase from a post that a source, a mirror or an export brought, and its website goes on.
+/// Staff translate, edit or erase from a post that a source, a mirror or an export brought, and its website goes on.
 /// </summary>
 [Trait("Size", "rest")]
 public sealed class ChangingAnEditedOriginal(RunningGateway gateway) : NewsFromSources(gateway)
@@ -54,6 +57,114 @@ public sealed class ChangingAnEditedOriginal(RunningGateway gateway) : NewsFromS
         Assert.Equal("Vi var på tur. Det var fint.", Body(await Gateway.Public.Get(path).IsStatus(200)));
         Assert.Single(await ReadFeedUpdateIds());
         Assert.Empty(await ReadTaskTypes());
+    }
+
+    [Theory, InlineData("source"), InlineData("mirror"), InlineData("export")]
+    public async Task a_translated_post_takes_its_correction_and_only_the_translation_waits(string way)
+    {
+        await Post(way, "Vi møtes kl. 18.");
+        var path = await Translate();
+        await Post(way, "Vi møtes kl. 18.");
+        Assert.Equal(2, (await Gateway.Public.Get(path)).Json.GetProperty("texts").GetArrayLength());
+
+        await Post(way, "Vi møtes kl. 19.");
+
+        var shown = await Gateway.Public.Get(path).IsStatus(200);
+        Assert.Equal(("Vi møtes kl. 19.", 1), (Body(shown), shown.Json.GetProperty("texts").GetArrayLength()));
+        Assert.Equal([TaskTypes.TranslationOutdated], await ReadTaskTypes());
+        await Translate();
+        Assert.Empty(await ReadTaskTypes());
+    }
+
+    [Fact]
+    public async Task staff_correct_a_waiting_translation_at_the_desk_without_taking_the_post_over()
+    {
+        await Post("mirror", "Vi møtes kl. 18.");
+        var path = await Translate();
+        await Post("mirror", "Vi møtes kl. 19.");
+        using var staff = await Visitor.SignInAt(Gateway, Centre);
+        await staff.Follow("Se gjennom");
+
+        await staff.Press(staff.Page.QuerySelector<IHtmlButtonElement>("button[name=sprak][value=en]")!, []);
+        await staff.Press("Lagre endringen", ("tekst-en", "We meet at 19."));
+
+        var update = await Editor.Get(path);
+        Assert.Equal("A walk", update.Json.GetProperty("texts")[1].GetProperty("title").GetString());
+        Assert.True(update.Json.GetProperty("followsOriginal").GetBoolean());
+    }
+
+    [Theory, InlineData("source"), InlineData("mirror")]
+    public async Task the_desk_edits_a_post_only_after_a_tick_and_lets_it_follow_again(string way)
+    {
+        await Post(way, "Det var fnit.");
+        var id = Assert.Single(await ReadFeedUpdateIds());
+        var path = $"/v1/updates/{id}";
+        using var staff = await Visitor.SignInAt(Gateway, Centre);
+        await staff.Open($"/desk/{Centre}/saker/{id}");
+
+        await staff.Press("Lagre endringen", ("tekst-nb", "Det var fint."));
+        staff.Shows("saken følger nettsiden deres");
+        Assert.Equal("Det var fnit.", Body(await Gateway.Public.Get(path)));
+        await staff.Press("Lagre endringen", ("overta", "on"));
+        await Post(way, "Det var fnit. Takk til alle.");
+        Assert.Equal("Det var fint.", Body(await Gateway.Public.Get(path)));
+
+        // The page does not show the original's last version yet.
+        await staff.Press("Bruk denne versjonen");
+        staff.Shows("Ingenting er lagret");
+        staff.Shows("Takk til alle.");
+        await staff.Press("Bruk denne versjonen");
+        Assert.Equal("Det var fnit. Takk til alle.", Body(await Gateway.Public.Get(path)));
+        await Post(way, "Det var flott.");
+        Assert.Equal("Det var flott.", Body(await Gateway.Public.Get(path)));
+    }
+
+    [Theory, InlineData(false, 200), InlineData(true, 409)]
+    public async Task a_hidden_post_follows_again_unless_words_were_erased(bool erases, int status)
+    {
+        await Post("mirror", $"{WithName} Kari var med.");
+        var path = await Edit("Vi var på tur. Kari var med.", erases);
+        await Post("mirror", "Vi var på tur.");
+
+        await Editor.Post($"{path}/follow", null, IfMatch.Any).IsStatus(status);
+
+        await Gateway.Public.Get(path).IsStatus(erases ? 410 : 200);
+    }
+
+    [Theory, InlineData("source", false), InlineData("mirror", false), InlineData("export", false)]
+    [InlineData("mirror", true)]
+    public async Task a_link_that_the_original_loses_leaves_without_hiding_the_post(string way, bool erases)
+    {
+        await Post(way, "Det var fnit. Se <a href=\"https://example.org/album\">bildene</a> her.");
+        var path = await Edit("Det var fint. Se [bildene](https://example.org/album) [her](https://example.org/).", erases);
+
+        await Post(way, "Det var fnit. Se bildene her.");
+
+        var shown = await Gateway.Public.Get(path).IsStatus(200);
+        Assert.Equal("Det var fint. Se bildene [her](https://example.org/).", Body(shown));
+    }
+
+    [Fact]
+    public async Task a_file_and_a_tag_that_a_mirror_removes_leave_and_the_tag_of_staff_stays()
+    {
+        var address = $"/v1/external-updates/{Centre}/1";
+        var file = await Editor.Send(
+            "POST",
+            $"/v1/files?owner={Centre}&name=Deltakere.pdf",
+            new ByteArrayContent(Papers.Pdf("Liste")),
+            ("Content-Type", "application/octet-stream")
+        );
+        string[] files = [file.Text("id")];
+        string[] tags = [_name];
+        await Editor.Put(address, new { texts = Texts("Det var fnit."), files, tags }).IsStatus(201);
+        var path = await Edit("Det var fint.");
+        await Editor.Patch(path, new { tags = tags.Append("tur") }, IfMatch.Any).IsStatus(200);
+
+        await Editor.Put(address, new { texts = Texts("Det var fnit.") });
+
+        var shown = await Gateway.Public.Get(path).IsStatus(200);
+        Assert.Equal("tur", Assert.Single(shown.Json.GetProperty("tags").EnumerateArray()).GetString());
+        Assert.NotEqual(200, (await Gateway.Public.Get(file.Text("url"))).Status);
     }
 
     [Fact]
@@ -252,6 +363,13 @@ public sealed class ChangingAnEditedOriginal(RunningGateway gateway) : NewsFromS
     {
         var path = $"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}";
         await Editor.Patch(path, new { texts = Texts(body), eraseEarlier = erasesEarlier }, IfMatch.Any).IsStatus(200);
+        return path;
+    }
+
+    private async Task<string> Translate()
+    {
+        var path = $"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}";
+        await Editor.Put($"{path}/texts/en", new { title = "A walk", body = "We meet." }, IfMatch.Any).IsStatus(200);
         return path;
     }
 

@@ -22,8 +22,8 @@ public class FollowingAMirror
         );
 
     [Fact]
-    public void a_post_locked_by_labels_in_an_earlier_release_stays_locked() =>
-        Assert.True(mirrored.With(new UpdateRevised(2, labelled, Noon)).IsLockedAgainstMirroring);
+    public void a_post_that_the_restore_of_an_earlier_release_locked_stays_locked() =>
+        Assert.True(mirrored.With(new UpdateRevised(2, mirrored.Hashes, Noon)).IsLockedAgainstMirroring);
 
     [Fact]
     public void a_mirror_update_keeps_audio_from_a_source_and_removes_the_mirrors_own_audio()

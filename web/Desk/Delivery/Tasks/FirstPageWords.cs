@@ -30,7 +30,7 @@ internal static class FirstPageWords
         {
             TaskTypes.Call or TaskTypes.Unheard or TaskTypes.Untold => words["Åpne listen", "Opne lista", "Open list"],
             TaskTypes.Discussion or TaskTypes.Findings or TaskTypes.ReportFindings => words["Se gjennom", "Sjå gjennom", "Review"],
-            TaskTypes.OriginalChanged or TaskTypes.SimilarUpdates => words["Se gjennom", "Sjå gjennom", "Review"],
+            TaskTypes.OriginalChanged or TaskTypes.TranslationOutdated or TaskTypes.SimilarUpdates => words["Se gjennom", "Sjå gjennom", "Review"],
             TaskTypes.Signature or TaskTypes.Application => words["Svar", "Svar", "Respond"],
             TaskTypes.Reading or TaskTypes.Joined => words["Les", "Les", "Read"],
             TaskTypes.Draft or TaskTypes.Section => words["Fortsett", "Hald fram", "Continue"],

@@ -31,6 +31,19 @@ internal static class SourceHelp
                     $"Har nettsiden flyttet? Velg **{words.ChangeSourceAddress}**, ikke en ny kilde.",
                     $"Har nettsida flytta? Vel **{words.ChangeSourceAddress}**, ikkje ei ny kjelde.",
                     $"If the website moves, choose **{words.ChangeSourceAddress}** instead of adding a new source."]),
+            new(words["Rette en sak fra nettsiden", "Rette ei sak frå nettsida", "Correct an imported update"],
+                words[
+                    $"Velg **{words.CorrectOnWebsite}**. Saken her følger etter. En oversettelse venter da til dere har rettet den.",
+                    $"Vel **{words.CorrectOnWebsite}**. Saka her følgjer etter. Ei omsetjing ventar då til de har retta henne.",
+                    $"Choose **{words.CorrectOnWebsite}**, and the update here will follow. A translation then waits until you have corrected it."],
+                words[
+                    $"Skal saken være annerledes her? Kryss av for **{words.TakePostOver}**.",
+                    $"Skal saka vere annleis her? Kryss av for **{words.TakePostOver}**.",
+                    $"To make it different here, tick **{words.TakePostOver}**."],
+                words[
+                    $"Dere kan angre med **{words.FollowWebsiteAgain}**, hvis dere ikke har slettet ord for godt.",
+                    $"De kan angre med **{words.FollowWebsiteAgain}**, om de ikkje har sletta ord for godt.",
+                    $"To undo that, choose **{words.FollowWebsiteAgain}**. You cannot do so once you have permanently erased words."]),
         ];
     }
 }

@@ -1,5 +1,4 @@
 using NetworkBackend.Sources;
-using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Sources;
@@ -30,9 +29,9 @@ internal static class SourceWords
             "Vi finn henne ikkje der lenger. Ho står her til de trekkjer henne tilbake, og rettingar må de gjere her.",
             "We can no longer find it there. It stays here until you withdraw it, and any corrections must be made here."];
         public string OnlyOwnPostsFollow => words[
-            "Dette gjelder bare saker som denne kilden har hentet. Saker dere har skrevet her, eller fått fra en import eller en tidligere kilde, må dere rette og trekke tilbake her.",
-            "Dette gjeld berre saker som denne kjelda har henta. Saker de har skrive her, eller fått frå ein import eller ei tidlegare kjelde, må de rette og trekkje tilbake her.",
-            "This applies only to updates from this source. Those written here, or brought in by an export file or an earlier source, must be corrected and withdrawn here."];
+            "Dette gjelder bare saker som denne kilden har hentet, eller funnet igjen etter en import. Saker dere har skrevet her, overtatt eller fått fra en tidligere kilde, må dere rette her.",
+            "Dette gjeld berre saker som denne kjelda har henta, eller funne att etter ein import. Saker de har skrive her, teke over eller fått frå ei tidlegare kjelde, må de rette her.",
+            "This applies only to updates that this source has imported, or found again after an export. Those written here, taken over or brought in by an earlier source must be corrected here."];
         public string ReturnsWhenRepublished => words[
             "Saken kommer tilbake hvis den blir publisert på nettsiden igjen, med mindre dere sletter den eller retter grunnen her.",
             "Saka kjem tilbake om ho blir publisert på nettsida igjen, med mindre de slettar henne eller rettar grunnen her.",
@@ -112,13 +111,13 @@ internal static class SourceWords
                 "The source is not being read. Whatever you correct or remove there must also be corrected or removed here."],
             { FollowsOlderPosts: true } => words[
                 "Det dere retter eller fjerner på nettsiden, følger etter her innen et døgn eller to, og med en gang ved «Les nå». "
-                    + $"{words.EditedUpdateIsHidden} Vi merker ikke at dere bare sletter filen til et bilde, så ta det ut av saken. "
+                    + "Vi merker ikke at dere bare sletter filen til et bilde, så ta det ut av saken. "
                     + "Har dere rettet et galleri i mediebiblioteket, må dere lagre saken på nytt der.",
                 "Det de rettar eller fjernar på nettsida, følgjer etter her innan eit døgn eller to, og med ein gong ved «Les no». "
-                    + $"{words.EditedUpdateIsHidden} Vi merkar ikkje at de berre slettar fila til eit bilete, så ta det ut av saka. "
+                    + "Vi merkar ikkje at de berre slettar fila til eit bilete, så ta det ut av saka. "
                     + "Har de retta eit galleri i mediebiblioteket, må de lagre saka på nytt der.",
                 "Whatever you correct or remove on the website follows here within a day or two, or at once with ‘Check now’. "
-                    + $"{words.EditedUpdateIsHidden} Deleting only a photo’s file is not noticed, so take the photo out of the post. "
+                    + "Deleting only a photo’s file is not noticed, so take the photo out of the post. "
                     + "After editing a gallery in the media library, save the post again there."],
             _ => words[
                 "Bare de nyeste sakene følger rettelser på nettsiden. Eldre saker må dere også rette her, og en sak som blir slettet eller skjult der, må dere trekke tilbake her. "

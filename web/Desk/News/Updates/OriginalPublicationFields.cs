@@ -50,16 +50,5 @@ internal static class OriginalPublicationFields
                 "Opphavleg dato (kan ikkje endrast etter publisering)",
                 "Original date (cannot be changed after publishing)"
             ];
-        public string MirroredNotice =>
-            words[
-                "Denne saken kom fra nettstedet deres. Dere kan endre emneord, tema og nettverk her. "
-                    + "Når noen har endret noe annet, følger den ikke lenger rettinger der. "
-                    + words.EditedUpdateIsHidden,
-                "Denne saka kom frå nettstaden dykkar. De kan endre emneord, tema og nettverk her. "
-                    + "Når nokon har endra noko anna, følgjer ho ikkje lenger rettingar der. "
-                    + words.EditedUpdateIsHidden,
-                "This update was imported from your website. You can change its tags, topics and networks here. If you edit anything else, it will stop syncing with your website. "
-                    + words.EditedUpdateIsHidden
-            ];
     }
 }

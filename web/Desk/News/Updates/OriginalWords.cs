@@ -34,10 +34,37 @@ internal static class OriginalWords
             "Lagre og vis saken igjen", "Lagre og vis saka att", "Save and show it again"];
         public string SaveAsDraftAgain => words[
             "Lagre som utkast igjen", "Lagre som utkast att", "Save as a draft again"];
-        public string EditedUpdateIsHidden => words[
-            "Har dere rettet saken her, og tar bort ord fra den på nettsiden, blir den skjult til dere har sammenlignet de to.",
-            "Har de retta saka her, og tek bort ord frå henne på nettsida, blir ho skjult til de har samanlikna dei to.",
-            "If you edit an update here and later remove words from it on the website, it is hidden until you have compared the two."];
+
+        public string CorrectOnWebsite => words["Rett saken på nettsiden", "Rett saka på nettsida", "Edit it on the website"];
+        public string MirroredPostFollows => words[
+            "Det dere retter eller fjerner der, følger etter her når nettsiden sender saken på nytt.",
+            "Det de rettar eller fjernar der, følgjer etter her når nettsida sender saka på nytt.",
+            "Whatever you correct or remove there follows here when the website next sends it."];
+        public string PostIsTakenOver => words[
+            "Dere har overtatt den, så rettelser må dere gjøre her. Tar dere bort ord på nettsiden, blir den skjult til dere har sammenlignet de to.",
+            "De har teke over saka, så rettingar må de gjere her. Tek de bort ord på nettsida, blir ho skjult til de har samanlikna dei to.",
+            "You have taken it over, so corrections must be made here. If you remove words on the website, it is hidden until you have compared the two."];
+        public string TakePostOver => words[
+            "Overta saken, og rett den her", "Ta over saka, og rett henne her", "Take this update over and edit it here"];
+        public string TakingOverMeans => words[
+            "Da følger den ikke lenger rettelser på nettsiden. Emneord, tema, nettverk og oversettelser kan dere endre uten å overta.",
+            "Då følgjer ho ikkje lenger rettingar på nettsida. Emneord, tema, nettverk og omsetjingar kan de endre utan å ta over.",
+            "It will no longer follow corrections on the website. You can change tags, topics, networks and translations without taking it over."];
+        public string FollowWebsiteAgain => words[
+            "La saken følge nettsiden igjen", "Lat saka følgje nettsida att", "Let it follow the website again"];
+        public string FollowingAgainMeans => words[
+            "Slik blir saken. Det dere har rettet her, blir borte. Se etter at ingen er med som har bedt om å slippe.",
+            "Slik blir saka. Det de har retta her, blir borte. Sjå etter at ingen er med som har bede om å sleppe.",
+            "This is how the update will look. Your edits here will be replaced. Check that it shows no one who asked to be left out."];
+        public string UseWebsitesVersion => words["Bruk denne versjonen", "Bruk denne versjonen", "Use this version"];
+
+        public string TranslationWaits(string title) => words[
+            $"Oversettelsen «{title}» vises ikke, fordi teksten er endret på nettsiden. Rett den, eller forkast den.",
+            $"Omsetjinga «{title}» blir ikkje vist, fordi teksten er endra på nettsida. Rett henne, eller forkast henne.",
+            $"The translation ‘{title}’ is not shown because the text has changed on the website. Correct it or discard it."];
+        public string CorrectTranslation => words["Rett oversettelsen", "Rett omsetjinga", "Correct the translation"];
+        public string DiscardTranslations => words[
+            "Forkast oversettelser som venter", "Forkast omsetjingar som ventar", "Discard waiting translations"];
 
         public string LinkIsErasedToo => words[
             "Lenken til originalen blir også slettet, fordi den kan ha navnet i seg.",

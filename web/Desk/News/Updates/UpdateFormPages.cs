@@ -42,6 +42,12 @@ public sealed record UpdateFormModel(
     /// <summary>The hidden field with the number of the original that the page shows.</summary>
     internal const string ComparedField = "sammenlignet";
 
+    /// <summary>The box without which the form changes nothing that the update has from its website.</summary>
+    internal const string TakeOverField = "overta";
+
+    /// <summary>The box that discards the waiting translations.</summary>
+    internal const string DiscardField = "forkast-oversettelser";
+
     /// <summary>The boxes with the organisations to ask again after a correction.</summary>
     internal const string AskAgainField = "spor-igjen";
 
@@ -278,7 +284,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         if (UpdateForm.IsNonSavingButton(request))
         {
             return await renderer.RenderDeskPage<UpdateFormPage>(
-                request.Context,
+                WithWaitingTranslation(request, model.StoredUpdate).Context,
                 model with
                 {
                     PreviewContent = request.PressedButton == UpdateButtons.Preview ? content : null,
@@ -425,6 +431,15 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         return await renderer.RenderDeskPage<UpdateFormPage>(context, model with { SimilarUpdates = similar });
     }
 
+    /// <summary>A language that is added begins with the translation that waits, so that saving it is a decision.</summary>
+    private static DeskRequest WithWaitingTranslation(DeskRequest request, UpdateView? update)
+    {
+        var text = update?.WaitingTranslations.FirstOrDefault(it => it.Language == request.ReadText("sprak"));
+        return text is null
+            ? request
+            : request.WithFields(($"tittel-{text.Language}", text.Title), ($"tekst-{text.Language}", text.Body));
+    }
+
     private static int? ReadComparedOriginal(DeskRequest request)
     {
         var hasNumber = int.TryParse(
@@ -471,6 +486,8 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             Then = UpdateForm.ReadPublicationSchedule(request, savedUpdate),
             ErasesEarlier = request.ErasesEarlierVersions,
             ComparedOriginal = ReadComparedOriginal(request),
+            TakesOver = request.HasField(UpdateFormModel.TakeOverField),
+            DiscardsTranslations = request.HasField(UpdateFormModel.DiscardField),
             InviteMembers = request.TickedMembers("spor"),
             Audience = typedContent.Audience == storedContent.Audience ? null : typedContent.Audience,
         };

@@ -62,6 +62,18 @@ internal sealed class UpdateMessages : IDeskMessages
         "Meldinga er send. Namnet dykkar står framleis på saka.",
         "Comment sent. You are still a co-publisher.");
 
+    public static DeskMessage FollowsAgain { get; } = new(
+        "folger-igjen",
+        "Saken følger nettsiden igjen.",
+        "Saka følgjer nettsida att.",
+        "The update follows the website again.");
+
+    public static DeskMessage DoesNotFollowAgain { get; } = new(
+        "folger-ikke",
+        "Ingenting er lagret. Saken eller originalen er endret siden du åpnet siden. Se over på nytt.",
+        "Ingenting er lagra. Saka eller originalen er endra sidan du opna sida. Sjå over på nytt.",
+        "Nothing was saved. The update or its original has changed since you opened the page. Check it again.");
+
     public static DeskMessage CommentIsEmpty { get; } = new(
         "merknad-tom",
         "Ingenting er sendt, for feltet var tomt.",
@@ -156,6 +168,11 @@ internal sealed class UpdateMessages : IDeskMessages
             "Originalen er endret igjen. Sammenlign på nytt før du viser saken.",
             "Originalen er endra att. Samanlikn på nytt før du viser saka.",
             "The original has changed again. Compare the two once more before you show the update."),
+        new(
+            "update.follows_original",
+            "Ingenting er lagret, fordi saken følger nettsiden deres. Rett den der, eller kryss av for «Overta saken, og rett den her» i saken.",
+            "Ingenting er lagra, fordi saka følgjer nettsida dykkar. Rett henne der, eller kryss av for «Ta over saka, og rett henne her» i saka.",
+            "Nothing was saved because this update follows your website. Edit it there, or tick ‘Take this update over and edit it here’ in its form."),
         new(
             "update.awaits_comparison",
             "Saken er skjult til dere har sammenlignet den med originalen.",

@@ -36,6 +36,8 @@ internal sealed record UpdateLinks(string Path) : DeskAddress(Path)
 
     public string CopyToNewDraft => $"{Path}/ny";
 
+    public string FollowAgain => $"{Path}/folg";
+
     public string SimilarUpdates => $"{Path}/like";
 
     public string Versions => $"{Path}/versjoner";

@@ -49,6 +49,11 @@ public class FollowingTasks(AgeingSessions gateway)
             new { texts = ExampleItems.InBokmal("Tur", "Vi gikk med Kari.") }
         );
         var edited = $"/v1/updates/{post.Text("id")}";
+        await gateway.Operator.Put($"{edited}/texts/en", new { title = "A walk", body = "We walked." }, IfMatch.Any);
+        await gateway.Operator.Put(mirrored, new { texts = ExampleItems.InBokmal("Tur", "Vi gikk med Kari!") });
+        await _follower.Follow(owner, TaskTypes.TranslationOutdated, "A walk");
+        await Patch(edited, new { discardTranslations = true });
+        await gateway.Operator.Put(mirrored, new { texts = ExampleItems.InBokmal("Tur", "Vi gikk med Kari.") });
         await Patch(edited, new { texts = ExampleItems.InBokmal("Fin tur", "Vi gikk med Kari.") });
         await gateway.Operator.Put(mirrored, new { texts = ExampleItems.InBokmal("Tur", "Vi gikk.") });
         await _follower.Follow(owner, TaskTypes.OriginalChanged, "Kari");

@@ -5,7 +5,7 @@ using NetworkBackend.Tests.Site;
 
 namespace NetworkBackend.Tests.Sources.WordPress;
 
-/// <summary>A post came from an export. Its website is then connected, and removes something.</summary>
+/// <summary>A post came from an export. Its website is then connected, and changes it.</summary>
 [Trait("Size", "rest")]
 public sealed class FollowingExportedPosts(RunningGateway gateway) : NewsFromWordPress(gateway)
 {
@@ -17,6 +17,7 @@ public sealed class FollowingExportedPosts(RunningGateway gateway) : NewsFromWor
 
     private string? _source;
     private string _path = "";
+    private Func<Task> _importAgain = () => Task.CompletedTask;
 
     private MockWordPress Site => field ??= new(Elsewhere);
 
@@ -50,14 +51,56 @@ public sealed class FollowingExportedPosts(RunningGateway gateway) : NewsFromWor
         await AssertPublic("Dugnad");
     }
 
-    [Theory, InlineData(false), InlineData(true)]
-    public async Task a_removed_name_hides_the_post_until_staff_have_corrected_it(bool isApiClosed)
+    [Theory, InlineData(false, false), InlineData(true, false), InlineData(false, true)]
+    public async Task an_unedited_post_takes_its_correction_and_keeps_its_tag(bool isApiClosed, bool givesSummaries)
     {
         var post = await Export();
-        post.IsInFeed = isApiClosed;
+        post.IsInFeed = isApiClosed || givesSummaries;
         Site.ApiFailure = isApiClosed ? "401 Unauthorized" : null;
+        Site.GivesSummaries = givesSummaries;
         await Poll();
-        post.Save($"{WithName}<p>Takk til alle.</p>");
+
+        post.Save(WithoutName);
+        await Poll();
+
+        var update = await Gateway.Public.Get(_path).IsStatus(200);
+        Assert.Equal("En deltaker forteller om turen.", Body(update));
+        Assert.Equal("friluft", Assert.Single(update.Json.GetProperty("tags").EnumerateArray()).GetString());
+    }
+
+    [Fact]
+    public async Task an_older_export_does_not_write_a_removed_name_back()
+    {
+        var post = await Export();
+        post.Save(WithoutName);
+        await Poll();
+
+        await _importAgain();
+
+        Assert.Equal("En deltaker forteller om turen.", Body(await Gateway.Public.Get(_path)));
+    }
+
+    [Fact]
+    public async Task a_feed_of_summaries_changes_neither_text_nor_photo()
+    {
+        var post = await Export(hasPhoto: true);
+        post.IsInFeed = true;
+        Site.ApiFailure = "401 Unauthorized";
+        Site.GivesSummaries = true;
+
+        await Poll();
+
+        var update = await Editor.Get(_path);
+        Assert.True(update.Json.GetProperty("followsOriginal").GetBoolean());
+        Assert.Equal("Tordis forteller om turen.", Body(update));
+        Assert.Single(PicturesOf(update));
+    }
+
+    [Fact]
+    public async Task a_removed_name_hides_a_post_that_was_edited_before_the_source_came()
+    {
+        var post = await Export();
+        await Editor.Patch(_path, new { byline = "Redaksjonen" }, IfMatch.Any).IsStatus(200);
         await Poll();
         await AssertPublic("Dugnad", "Min vei");
 
@@ -65,28 +108,45 @@ public sealed class FollowingExportedPosts(RunningGateway gateway) : NewsFromWor
         await Poll();
 
         await AssertPublic("Dugnad");
-        var original = (await Editor.Get(_path)).Json.GetProperty("changedOriginal");
-        var correction = new
-        {
-            texts = ExampleItems.InBokmal("Min vei", WithoutName),
-            comparedOriginal = original.GetProperty("number").GetInt32(),
-        };
-        await Editor.Patch(_path, correction, IfMatch.Any).IsStatus(200);
-        await Poll();
-        await AssertPublic("Dugnad", "Min vei");
     }
 
-    [Fact]
-    public async Task a_removed_photo_hides_the_post()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task a_photo_is_not_downloaded_again_and_leaves_with_its_original(bool isTakenOver)
     {
         var post = await Export(hasPhoto: true);
+        if (isTakenOver)
+        {
+            await Editor.Patch(_path, new { byline = "Redaksjonen" }, IfMatch.Any).IsStatus(200);
+        }
+
+        var photo = (await Editor.Get(_path)).Text("picture");
         await Poll();
-        await AssertPublic("Dugnad", "Min vei");
+        Assert.Equal(photo, (await ReadUpdate("Min vei")).Text("picture"));
 
         post.Save(WithName);
         await Poll();
 
-        await AssertPublic("Dugnad");
+        Assert.Empty(PicturesOf(await ReadUpdate("Min vei")));
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task a_document_leaves_with_the_link_to_it(bool isTakenOver)
+    {
+        var post = await Export(hasDocument: true);
+        if (isTakenOver)
+        {
+            await Editor.Patch(_path, new { byline = "Redaksjonen" }, IfMatch.Any).IsStatus(200);
+        }
+
+        await Poll();
+        var files = (await ReadUpdate("Min vei")).Json.GetProperty("files");
+        var url = TextOf(Assert.Single(files.EnumerateArray()), "url");
+
+        post.Save($"{WithName}<p>Deltakere</p>");
+        await Poll();
+
+        Assert.DoesNotContain("Deltakere.pdf", (await ReadUpdate("Min vei")).Json.GetRawText(), StringComparison.Ordinal);
+        Assert.NotEqual(200, (await Gateway.Public.Get(url)).Status);
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -128,12 +188,12 @@ public sealed class FollowingExportedPosts(RunningGateway gateway) : NewsFromWor
     }
 
     [PostgresFact]
-    public Task a_removed_name_hides_the_post_on_postgres() =>
+    public Task an_unedited_post_takes_its_correction_on_postgres() =>
         GatewayOnDatabase.Run(DatabaseKind.Postgres, Gateway, async own =>
         {
             FollowingExportedPosts tests = new(own);
             await tests.InitializeAsync();
-            await tests.a_removed_name_hides_the_post_until_staff_have_corrected_it(isApiClosed: false);
+            await tests.an_unedited_post_takes_its_correction_and_keeps_its_tag(isApiClosed: false, givesSummaries: false);
             await tests.DisposeAsync();
         });
 
@@ -156,21 +216,31 @@ public sealed class FollowingExportedPosts(RunningGateway gateway) : NewsFromWor
     }
 
     /// <summary>Imports a post that has left the feed, which has a newer one.</summary>
-    private async Task<MockPost> Export(bool hasPhoto = false)
+    private async Task<MockPost> Export(bool hasPhoto = false, bool hasDocument = false)
     {
         var export = CreateExport();
-        var photo = $"<img src='https://{Elsewhere.At("/").Host}/wp-content/uploads/tur.png'>";
-        var post = Site.Publish("Min vei", hasPhoto ? WithName + photo : WithName);
+        var uploads = $"https://{Elsewhere.At("/").Host}/wp-content/uploads/{Centre}";
+        var photo = hasPhoto ? $"<img src='{uploads}/tur.png'>" : "";
+        var link = hasDocument ? $"<p><a href='{uploads}/Deltakere.pdf'>Deltakere</a></p>" : "";
+        var post = Site.Publish("Min vei", WithName + photo + link);
         post.IsInFeed = false;
         Site.Publish("Dugnad");
-        export.Add(post.Title, post.Content, "min-vei", path: $"/?p={post.Id}");
+        export.Add(post.Title, post.Content, "min-vei", tag: "friluft", path: $"/?p={post.Id}");
         var folder = Databases.CreateFolder();
+        var own = Directory.CreateDirectory(Path.Combine(folder, Centre)).FullName;
         if (hasPhoto)
         {
-            export.AddPicture("tur.png", alt: "", parent: post.Id);
-            await File.WriteAllBytesAsync(Path.Combine(folder, "tur.png"), Drawings.Png(320, 32));
+            export.AddPicture($"{Centre}/tur.png", alt: "", parent: post.Id);
+            await File.WriteAllBytesAsync(Path.Combine(own, "tur.png"), Drawings.Png(320, 32));
         }
 
+        if (hasDocument)
+        {
+            export.AddPicture($"{Centre}/Deltakere.pdf", alt: "", parent: post.Id);
+            await File.WriteAllBytesAsync(Path.Combine(own, "Deltakere.pdf"), Papers.Pdf("Liste"));
+        }
+
+        _importAgain = () => Import(export, folder);
         await Import(export, folder);
         _path = $"/v1/updates/{(await ReadIdsByTitle())[post.Title]}";
         return post;

@@ -360,7 +360,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
     }
 
     [Fact]
-    public async Task a_summary_is_completed_only_while_staff_have_ticked_that()
+    public async Task a_summary_is_completed_once_staff_have_ticked_that_and_never_returns()
     {
         const string Summary = "Sammendrag av Tur.";
         Site.GivesSummaries = true;
@@ -376,7 +376,12 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
 
         await staff.Press("Lagre valget", ("hele", null));
         await Poll();
-        await AssertTextAndPictures(Summary, 0);
+        await AssertTextAndPictures("Hele.", 2);
+
+        Site.ApiFailure = "401 Unauthorized";
+        await ChangeRecord(it => it with { Items = it.Items!.Clear() });
+        await Poll();
+        await AssertTextAndPictures("Hele.", 2);
 
         async Task AssertTextAndPictures(string text, int pictures)
         {
