@@ -105,7 +105,9 @@ internal sealed partial class RepeatedErasures(
             Erasure.Registration => grains
                 .Activity(new(erasure.ActivityOrStream))
                 .EraseParticipantDetails(CommandFor(erasure), new RegistrationId(erasure.ErasedId), cancellation),
-            Erasure.Picture => grains.Picture(new(erasure.ErasedId)).Remove(CommandFor(erasure), cancellation),
+            Erasure.Picture => grains
+                .Picture(new(erasure.ErasedId))
+                .Remove(CommandFor(erasure), everywhere: false, cancellation),
             Erasure.File => grains.File(new(erasure.ErasedId)).Remove(CommandFor(erasure), cancellation),
             _ => Task.CompletedTask,
         };

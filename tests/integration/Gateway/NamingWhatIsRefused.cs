@@ -132,6 +132,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
                 "registration.changed",
                 "registration.new_organiser",
                 "request.last_leader",
+                "request.no_full_name",
                 "request.not_leader",
                 "source.no_answer",
                 "source.no_feed",

@@ -61,6 +61,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
             TextHitKind.Announcement when ActivityId.TryFrom(hit.Item, out var activity) => CorrectActivity(activity),
             TextHitKind.Proceedings => CorrectProceedings(new(hit.Item), hit.ProceedingsPart!.Value),
             TextHitKind.EvaluationAnswer => RemoveWordFromAnswer(new(hit.Item), word),
+            TextHitKind.SignUp => RemoveWordFromSignUp(new(hit.Item), hit.Registration!.Value, word),
             TextHitKind.Offering => CorrectOffering(new(hit.Item)),
             TextHitKind.JointText when hit.JointTextPart!.Kind == TextPartKind.Description => CorrectDescription(
                 new(hit.Item),
@@ -204,6 +205,9 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
             .First(it => it.Contains(word, StringComparison.Ordinal));
         await grains.Evaluation(id).RedactWords(By, answer, [word], Why, default).Succeeds();
     }
+
+    private async Task RemoveWordFromSignUp(ActivityId id, RegistrationId registration, string word) =>
+        Assert.Null(await grains.Activity(id).RedactWordsInRegistration(By, registration, [word], default));
 
     private async Task CorrectOffering(OfferingId id)
     {

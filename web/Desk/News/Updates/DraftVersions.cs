@@ -70,6 +70,7 @@ internal sealed class DraftVersions(IGrainFactory grains) : IVersionedTextKind
             ExpectedVersion = update.Version,
             IsPublic = update.PublishAt is not null,
             AsksAboutNames = update.Source is not null,
+            ReportedActivity = update.Source?.Activity,
             ListVersionsBefore = async (before, limit) =>
                 (await Drafts(before, limit))
                     .OrEmpty()

@@ -230,6 +230,6 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         var current = (await grains.Update(id).Get(request.By, cancellation)).Value;
         var earlier = (await grains.Update(id).GetRevision(request.By, number, cancellation)).Value;
         var texts = TextsToPublish.FromFormTexts([.. TextsOf(current?.Content)], TextsOf(earlier?.Content));
-        return texts with { AsksAboutPersonNames = current?.Source is not null };
+        return texts with { AsksAboutPersonNames = current?.Source is not null, ReportedActivity = current?.Source?.Activity };
     }
 }

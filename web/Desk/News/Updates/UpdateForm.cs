@@ -50,6 +50,7 @@ internal static class UpdateForm
                 && (isOut || ReadPublicationSchedule(it, savedUpdate) is { IsNow: true } or { At: not null }),
             Files = content.Files,
             AsksAboutPersonNames = savedUpdate?.Source is not null,
+            ReportedActivity = savedUpdate?.Source?.Activity,
         };
         var added = AllLanguages.Where(it =>
             submittedRequest.HasField($"tittel-{it}")
