@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using NetworkBackend.Formats.FeedParsing.Reading;
@@ -119,24 +120,11 @@ internal static partial class HearingReader
         ];
     }
 
-    /// <summary>
-    /// The ministry or directorate that a hearing's page names most often; null if there is none. Menus name all of
-    /// them, but each only once.
-    /// </summary>
-    public static string? FindIssuerInPage(string html)
-    {
-        var named = IssuerNamePattern()
-            .Matches(WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " "))
-            .CountBy(it => it.Value)
-            .OrderByDescending(it => it.Value)
-            .ToArray();
-        return named switch
-        {
-            [var only] => only.Key,
-            [var first, var second, ..] when first.Value > second.Value => first.Key,
-            _ => null,
-        };
-    }
+    /// <summary>The first ministry that a hearing's page marks as its owner; null if it marks none.</summary>
+    public static string? FindIssuerInPage(string html) =>
+        OwnerPattern().Match(html) is { Success: true } match
+            ? WhitespacePattern().Replace(WebUtility.HtmlDecode(match.Groups["name"].Value), " ").Trim()
+            : null;
 
     private static string FallbackIssuer(Uri list) =>
         list.IdnHost.EndsWith("regjeringen.no", StringComparison.Ordinal)
@@ -292,11 +280,9 @@ internal static partial class HearingReader
     [GeneratedRegex(@"^/Date\((\d{1,13})(?:[+-]\d{4})?\)/$")]
     private static partial Regex DotNetDatePattern();
 
-    [GeneratedRegex(
-        @"\b[A-ZÆØÅ][a-zæøå]{2,30}(?:-(?:, [a-zæøå]{2,30}-)? og [a-zæøå]{2,30})?(?:departementet|direktoratet)\b",
-        RegexOptions.CultureInvariant
-    )]
-    private static partial Regex IssuerNamePattern();
+    /// <summary>The box in which regjeringen.no links to the ministry that a page belongs to.</summary>
+    [GeneratedRegex(@"class=""content-owner-dep"">\s*(?:<div[^>]*>\s*)?<a\s[^>]*>\s*(?<name>\p{L}[^<]{0,200})</a>")]
+    private static partial Regex OwnerPattern();
 
     [GeneratedRegex("<[^>]{0,2000}>")]
     private static partial Regex HtmlTagPattern();

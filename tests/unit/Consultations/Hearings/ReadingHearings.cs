@@ -26,6 +26,24 @@ public class ReadingHearings
         Assert.Equal("26/4711", HearingReader.FindCaseNumberInPage("<b>Vår ref.:</b> 26/4711"));
 
     [Theory]
+    [InlineData("<div><a href='/hod'>Helse- og omsorgsdepartementet</a></div>", "Helse- og omsorgsdepartementet")]
+    [InlineData("\n <div>\n <a href='/smk'>\n Statsministerens\n kontor </a></div>", "Statsministerens kontor")]
+    [InlineData("<a href='/kld'>Klima- og milj&#248;departementet</a>", "Klima- og miljødepartementet")]
+    [InlineData("<a href='/fin'>Finansdepartementet</a><a href='/ed'>Energidepartementet</a>", "Finansdepartementet")]
+    [InlineData("<a href='/hod'> </a>", null)]
+    [InlineData("", null)]
+    public void the_issuer_is_the_owner_that_the_page_marks(string owners, string? issuer)
+    {
+        const string Text = "<a href='/hdir'>Helsedirektoratet</a> har en rapport. Helsedirektoratet foreslår mer.";
+        var html = $"<div class=\"content-owner-dep\">{owners}</div>{Text}";
+        Assert.Equal(issuer, HearingReader.FindIssuerInPage(html));
+    }
+
+    [Fact]
+    public void a_ministry_that_a_page_only_mentions_is_not_the_issuer() =>
+        Assert.Null(HearingReader.FindIssuerInPage("<p>Rapporten er bestilt av Finansdepartementet.</p>"));
+
+    [Theory]
     [InlineData("Høring – endringer i psykisk helsevernloven", true)]
     [InlineData("Høyring – ny rusreform", true)]
     [InlineData("Forslag om ettervern", true)]

@@ -53,7 +53,8 @@ public sealed class AnnouncedHearings : RunningGateway
             "200 OK\nContent-Type: text/html",
             Encoding.UTF8.GetBytes(
                 $"""
-                <a>Helse- og omsorgsdepartementet</a> <a>Finansdepartementet</a><p>Helse- og omsorgsdepartementet</p><p>Høringsfrist: {deadline}</p>
+                <div class="content-owner-dep"><div><a href="/no/dep/hod/id421/">Helse- og omsorgsdepartementet</a></div></div>
+                <p>Helsedirektoratet har skrevet rapporten. Helsedirektoratet foreslår mer ettervern.</p><p>Høringsfrist: {deadline}</p>
                 <p>Vår ref.: 26/4711</p>
                 """
             )
