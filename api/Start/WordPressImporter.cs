@@ -47,7 +47,7 @@ internal sealed class WordPressImporter(
             if (report.WronglyPublicTextCount > 0)
             {
                 Console.WriteLine(
-                    $"                  {report.WronglyPublicTextCount} of them are still public here, from an earlier import: see the first lines of that file"
+                    $"                  {report.WronglyPublicTextCount} of them are still public here, and may have to be withdrawn: see the first lines of that file"
                 );
             }
         }

@@ -56,7 +56,7 @@ internal sealed class SkippedItems
 
     public static bool IsSiteSetting(WordPressItem item) => settings.Contains(item.Type);
 
-    /// <summary>How many texts are public here, and not there.</summary>
+    /// <summary>How many texts are public here, and perhaps not there.</summary>
     public int WronglyPublicTextCount => _all.Count(it => it.Place == -1);
 
     /// <summary>How many pictures an earlier import should not have taken.</summary>
@@ -85,19 +85,19 @@ internal sealed class SkippedItems
     public void Add(string type, string name, string why) => _all.Add(SortableLine(type, 0, $"{type} '{name}': {why}"));
 
     /// <summary>
-    /// Adds a text that is public here, because an earlier import published it, and not there. These are listed first.
+    /// Asks about a text that an earlier import published, and that may not be public there. These are listed first.
     /// </summary>
-    public void AddWronglyPublicText(string type, long id, string why, string there) =>
-        _all.Add(
-            SortableLine(
-                type,
-                id,
-                $"{DescribeItem(type, id, title: null)}: {why}, but an earlier import published it at {there}"
-            ) with
-            {
-                Place = -1,
-            }
-        );
+    /// <param name="there">Its path on this server, which ends with its id or slug.</param>
+    public void AddWronglyPublicText(string type, long id, string why, string there)
+    {
+        var name = there.Split('/')[^1];
+        var remedy =
+            type == "page"
+                ? $"choose 'Remove page' at the desk, or send DELETE /v1/pages/{name}"
+                : $"choose 'Withdraw update' at the desk, or send POST /v1/updates/{name}/withdraw with a reason and If-Match: *";
+        var finding = $"{DescribeItem(type, id, title: null)}: {why}, but an earlier import published it at {there}";
+        _all.Add(SortableLine(type, id, $"{finding}. Should it stay public? If not, {remedy}") with { Place = -1 });
+    }
 
     public void Add(ImportedText text, string why) => Add(text.Item, text.Title, why);
 

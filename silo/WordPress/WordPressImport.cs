@@ -26,7 +26,7 @@ public sealed record WordPressImportSource(
 /// <param name="SkippedItemLines">What could not be imported, each thing with the reason.</param>
 /// <param name="ImportedDocumentCount">The number of documents that were imported now.</param>
 /// <param name="WronglyPublicTextCount">
-/// How many texts an earlier import published that are not public there; the first lines of
+/// How many texts an earlier import published that may not be public there; the first lines of
 /// <paramref name="SkippedItemLines"/>.
 /// </param>
 public sealed record WordPressReport(
@@ -152,9 +152,11 @@ internal sealed class WordPressImport(
         async Task Skip(ImportedText text, string reason, CancellationToken token)
         {
             var item = text.Item;
+
+            // A plugin's marker can be misread, so the report asks about a text that has only that.
             var isWithdrawn = item.Type switch
             {
-                _ when RestrictionOf(text, site) is null => false,
+                _ when item is { HasPassword: false, Status: null or "publish" } => false,
                 "page" => await pages.Withdraw(item, token),
                 "post" => await posts.Withdraw(text, token),
                 _ => false,
@@ -247,21 +249,20 @@ internal sealed class WordPressImport(
         text.Item switch
         {
             { Upload: not null } => text.RenderedText.RestrictionReason,
-            { HasPassword: true } or { Status: not (null or "publish") } => RestrictionOf(text, site),
+            { HasPassword: true } => "it has a password",
             { Status: null } => "the file does not say whether it was public",
+            { Status: not "publish" } => $"it was not public ({text.Item.Status})",
             { Type: not ("post" or "page") } => "it is neither a post nor a page",
-            _ when RestrictionOf(text, site) is { } restriction => restriction,
+            _ when FindPluginMarker(text, site) is { } restriction => restriction,
             _ when site.RestrictionPlugin is { } plugin =>
                 $"{plugin} decided who saw it, and the export does not say who",
             _ => null,
         };
 
-    /// <summary>How the export marks this very item as not for everybody; null if it does not.</summary>
-    private static string? RestrictionOf(ImportedText text, ImportedSite site) =>
+    /// <summary>Why a plugin may have kept this very item from some readers; null without a sign of that.</summary>
+    private static string? FindPluginMarker(ImportedText text, ImportedSite site) =>
         text.Item switch
         {
-            { HasPassword: true } => "it has a password",
-            { Status: not (null or "publish") } => $"it was not public ({text.Item.Status})",
             { RestrictingField: { } field } => $"not everybody may have seen it ({field})",
             _ when text.Item.Terms.FirstOrDefault(term => site.Export.RestrictedTermSlugs.Contains(term.Slug))
                     is { } term => $"not everybody may have seen what is in '{term.NameHtml}'",

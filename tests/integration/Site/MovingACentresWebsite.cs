@@ -194,6 +194,48 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData("[contact-form]Skriv til oss.[/contact-form]", "_edit_last", "1")]
+    [InlineData("", "_wp_page_template", "bli-medlem.php")]
+    [InlineData("", "_members_access_role", "editor")]
+    public async Task a_plugins_marker_withdraws_nothing_and_the_report_asks_first(
+        string shortcode,
+        string fieldName,
+        string fieldValue
+    )
+    {
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
+        var slug = $"{centre}-kontakt";
+        await Import(Site("Ring oss.", more: ""), centre);
+        var id = (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Single().GetProperty("id");
+
+        var report = await Import(Site($"Kom innom. {shortcode}", WordPressFile.Field(fieldName, fieldValue)), centre);
+
+        Assert.Equal(2, report.WronglyPublicTextCount);
+        Assert.Matches($"^page 2: .* Should it stay public[?] .* DELETE /v1/pages/{slug}$", report.SkippedItemLines[0]);
+        Assert.Matches(
+            $"^post 3: .* Should it stay public[?] .* POST /v1/updates/{id}/withdraw ",
+            report.SkippedItemLines[1]
+        );
+        Assert.Contains("Ring oss.", await Page($"/sider/{slug}"), StringComparison.Ordinal);
+        Assert.Contains("Ring oss.", await Page($"/nyheter/{id}"), StringComparison.Ordinal);
+
+        await Import(Site("Kom innom.", more: ""), centre);
+        foreach (var path in new[] { $"/sider/{slug}", $"/nyheter/{id}" })
+        {
+            await Waiting.Until(async () => (await Page(path)).Contains("Kom innom.", StringComparison.Ordinal));
+        }
+
+        WordPressFile Site(string text, string more)
+        {
+            WordPressFile site = new(host);
+            site.Add("Utkast", "Ikke ferdig.", "utkast", status: "draft");
+            site.Add("Kontakt", text, "kontakt", type: "page", path: "/kontakt/", more: more);
+            site.Add("Bli med", text, "bli-med", more: more);
+            return site;
+        }
+    }
+
     [Fact]
     public async Task an_edited_page_that_turns_private_is_hidden_until_an_editor_publishes_it()
     {
