@@ -109,7 +109,7 @@ internal sealed partial record Update
             return WithdrawForPassword(passwordReason.Hash, now);
         }
 
-        var origin = IsLinkErased ? from with { LinkHash = null } : from;
+        var origin = IsLinkErased ? (from with { LinkHash = null }) : from;
         var lacksPictures = MayKnowPictures(news) ? news.LacksPictures : null;
         return ReturnWithOriginal(now)
             .Then(events => With(events).ReviseFromSource(news, origin, hashes, hasErasedPicture, now))
@@ -239,7 +239,7 @@ internal sealed partial record Update
         if (TakesTextOf(news, from))
         {
             var hasNewOrigin = hasNewLink || from.Source != ImportOrigin!.Source;
-            var newOrigin = hasNewOrigin ? from : from with { LinkHash = ImportOrigin!.LinkHash };
+            var newOrigin = hasNewOrigin ? from : (from with { LinkHash = ImportOrigin!.LinkHash });
 
             // Translations leave with the text that they translate, and wait for staff.
             return CreateSourceEdit(content with { Texts = hashes.Texts }, newOrigin, now);
