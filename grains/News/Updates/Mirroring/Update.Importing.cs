@@ -86,7 +86,7 @@ internal sealed partial record Update
     /// <param name="hasErasedPicture">True if a picture that the source gave it has been erased.</param>
     public Decision<UpdateEvent> ImportPost(
         ImportedNews news,
-        ImportedFrom from,
+        ImportedFrom reported,
         ContentHashes hashes,
         DateTimeOffset now,
         bool hasErasedPicture = false
@@ -96,7 +96,7 @@ internal sealed partial record Update
         {
             return news.IsProtected
                 ? Decision.AlreadySo
-                : CreateFromSource(news, from, hashes, now).Then(_ => CountPictures(news.LacksPictures));
+                : CreateFromSource(news, reported, hashes, now).Then(_ => CountPictures(news.LacksPictures));
         }
 
         if (!Follows(news) || HasEnded || UnredactedTexts.IsEmpty)
@@ -109,11 +109,11 @@ internal sealed partial record Update
             return WithdrawForPassword(passwordReason.Hash, now);
         }
 
-        var origin = IsLinkErased ? (from with { LinkHash = null }) : from;
+        var origin = IsLinkErased ? reported with { LinkHash = null } : reported;
         var lacksPictures = MayKnowPictures(news) ? news.LacksPictures : null;
         return ReturnWithOriginal(now)
             .Then(events => With(events).ReviseFromSource(news, origin, hashes, hasErasedPicture, now))
-            .Then(events => With(events).ShowAgainIfUpToDate(news, from, now))
+            .Then(events => With(events).ShowAgainIfUpToDate(news, reported, now))
             .Then(_ => CountPictures(hasErasedPicture || ImportedPictures.IsDeclined ? false : lacksPictures));
     }
 
@@ -121,8 +121,11 @@ internal sealed partial record Update
     public bool MustBeComparedWith(ImportedNews news) =>
         Follows(news) && news is { IsProtected: false, HasSameText: false } && (IsTakenOver || KeepsBodyAgainst(news));
 
-    /// <summary>An excerpt never replaces a whole text.</summary>
-    public bool KeepsBodyAgainst(ImportedNews news) => news.Reading.IsSummary && ImportOrigin is { IsWhole: true };
+    /// <summary>
+    /// An excerpt never replaces a whole text. One from before 0.16.0 counts as whole, unless it is known as a summary.
+    /// </summary>
+    public bool KeepsBodyAgainst(ImportedNews news) =>
+        news.Reading.IsSummary && ImportOrigin is not null && (ImportOrigin.IsWhole ?? !news.Reading.WasSummary);
 
     public Decision<UpdateEvent> WithdrawForPassword(string reasonHash, DateTimeOffset now) =>
         State is UpdateState.Draft or UpdateState.Published || AwaitsComparison
@@ -183,9 +186,9 @@ internal sealed partial record Update
     private bool MayKnowPictures(ImportedNews news) =>
         !KeepsBodyAgainst(news) && (!Following.IsFromExport || news.Reading.HasAllPhotos);
 
-    private Decision<UpdateEvent> ShowAgainIfUpToDate(ImportedNews news, ImportedFrom from, DateTimeOffset now)
+    private Decision<UpdateEvent> ShowAgainIfUpToDate(ImportedNews news, ImportedFrom reported, DateTimeOffset now)
     {
-        var isUpToDate = !IsTakenOver && !KeepsBodyAgainst(news) && Hashes.Texts.Contains(from.Said);
+        var isUpToDate = !IsTakenOver && !KeepsBodyAgainst(news) && Hashes.Texts.Contains(reported.Said);
         return isUpToDate ? ShowAgainIfHidden(now) : Decision.AlreadySo;
     }
 
@@ -207,19 +210,19 @@ internal sealed partial record Update
 
     private static Decision<UpdateEvent> CreateFromSource(
         ImportedNews news,
-        ImportedFrom from,
+        ImportedFrom reported,
         ContentHashes hashes,
         DateTimeOffset now
     )
     {
         var published = news.Published ?? now;
-        UpdateDrafted drafted = new(news.Owner, hashes, published, now, Imported: from);
+        UpdateDrafted drafted = new(news.Owner, hashes, published, now, Imported: reported);
         return news.IsHeld ? drafted : ImmutableArray.Create<UpdateEvent>(drafted, new UpdatePublished(published));
     }
 
     private Decision<UpdateEvent> ReviseFromSource(
         ImportedNews news,
-        ImportedFrom from,
+        ImportedFrom reported,
         ContentHashes hashes,
         bool hasErasedPicture,
         DateTimeOffset now
@@ -235,31 +238,31 @@ internal sealed partial record Update
         }
 
         // A URL is often made from the title, so it can have the name that the correction removes.
-        var hasNewLink = !news.HasSameText && from.LinkHash is not null && from.LinkHash != ImportOrigin!.LinkHash;
-        if (TakesTextOf(news, from))
+        var hasNewLink = !news.HasSameText && reported.LinkHash is not null && reported.LinkHash != ImportOrigin!.LinkHash;
+        if (TakesTextOf(news, reported))
         {
-            var hasNewOrigin = hasNewLink || from.Source != ImportOrigin!.Source;
-            var newOrigin = hasNewOrigin ? from : (from with { LinkHash = ImportOrigin!.LinkHash });
+            var hasNewOrigin = hasNewLink || reported.Source != ImportOrigin!.Source;
+            var newOrigin = hasNewOrigin ? reported : reported with { LinkHash = ImportOrigin!.LinkHash };
 
             // Translations leave with the text that they translate, and wait for staff.
             return CreateSourceEdit(content with { Texts = hashes.Texts }, newOrigin, now);
         }
 
-        if (State == UpdateState.Published && hasNewLink && MayReplaceLinkOnly(from))
+        if (State == UpdateState.Published && hasNewLink && MayReplaceLinkOnly(reported))
         {
-            return CreateSourceEdit(content, from, now);
+            return CreateSourceEdit(content, reported, now);
         }
 
         // Without an origin, the event would make a text that staff have edited the source's own.
-        var origin = ImportOrigin! with { Source = from.Source };
+        var origin = ImportOrigin! with { Source = reported.Source };
         return content.Equals(Hashes) ? Decision.AlreadySo : CreateSourceEdit(content, origin, now);
     }
 
-    private bool TakesTextOf(ImportedNews news, ImportedFrom from)
+    private bool TakesTextOf(ImportedNews news, ImportedFrom reported)
     {
-        var isChanged = from.Said != ImportOrigin!.Said && !news.HasSameText;
+        var isChanged = reported.Said != ImportOrigin!.Said && !news.HasSameText;
         var unmarkedHash = StoredTextFactory.Hash(news.Text.Title, ExcerptMark.RemoveFrom(news.Text.Body));
-        var wasErased = IsRedacted(from.Said.Hash) || IsRedacted(unmarkedHash);
+        var wasErased = IsRedacted(reported.Said.Hash) || IsRedacted(unmarkedHash);
         return State != UpdateState.Deleted && isChanged && !IsTakenOver && !wasErased;
     }
 
@@ -273,9 +276,9 @@ internal sealed partial record Update
     /// A website keeps a post's URL when its title is corrected, so the name leaves the URL in a later step. Only the
     /// first URL is replaced in this way, because some feeds have new URLs at every poll.
     /// </summary>
-    private bool MayReplaceLinkOnly(ImportedFrom from)
+    private bool MayReplaceLinkOnly(ImportedFrom reported)
     {
-        var isSameAtSource = from.Source == ImportOrigin?.Source && from.Said == ImportOrigin.Said;
+        var isSameAtSource = reported.Source == ImportOrigin?.Source && reported.Said == ImportOrigin.Said;
         return isSameAtSource && !IsTakenOver && Revision > 1 && FormerOriginHashes.IsEmpty;
     }
 
