@@ -193,11 +193,11 @@ internal static class SourceApiRules
             permanently, send `POST /v1/updates/{id}/merge` with `If-Match` and `{ into }`, the id of the update to
             keep. To keep both updates, send `DELETE …/merge-proposals/{update}/{into}`.
 
-            Within one source, items are identified by their ids, or by their URLs if they have no ids. Each item is
+            Within one source, items are identified by their ids, or else by their URLs or their times. Each item is
             also compared with the items of the centre's other sources, and with the centre's own updates. It is a
-            duplicate if it has the same URL, or nearly the same title and text. To count as nearly the same, two texts
-            must be at least 90 % alike, name the same numbers, weekdays and months, and be published within 5 days of
-            each other.
+            duplicate if it has the same URL. It is one too if its text has the same words, its title repeats the
+            beginning of the other's title or text, and both were published within 5 days. An item that only resembles
+            one of the centre's own updates is imported, and the pair is listed here.
 
             If a post has been imported, and the centre later publishes the same news directly on this server, the
             imported update gets the state `merged`. It disappears from all feeds, and its field `mergedInto` has the id

@@ -142,6 +142,10 @@ public sealed partial record IncomingItem(
     /// <inheritdoc cref="ImportedNews.LacksPictures"/>
     [Id(7)]
     public bool? LacksPictures { get; init; }
+
+    /// <summary>True if no other item of its feed has the same time of publication.</summary>
+    [Id(8)]
+    public bool HasOwnTime { get; init; }
 }
 
 /// <summary>What identifies a post on its own website.</summary>

@@ -71,7 +71,7 @@ internal sealed class ItemMatcher(KnownItems knownItems)
         }
 
         update ??= await FindByTextKey(centre, item, updates, cancellation)
-            ?? await FindNearestWithSameText(centre, item, at, cancellation);
+            ?? await FindByTextOrTime(centre, item, at, cancellation);
         update ??= await FindFromBeforeSiteMove(centre, item, at, updates, cancellation);
         return new(
             update,
@@ -190,16 +190,14 @@ internal sealed class ItemMatcher(KnownItems knownItems)
 
         bool IsSameText(KnownItem knownItem) =>
             DuplicateRules.AreCloseInTime(text, item.Published, knownItem.PublishedAt, isOfOneSource: true)
-            && (
-                knownItem.ComparableText.Text.Length == 0 || DuplicateRules.AreSameNews(text, knownItem.ComparableText)
-            );
+            && (knownItem.ComparableText.Text.Length == 0 || DuplicateRules.Repeats(text, knownItem.ComparableText));
     }
 
     /// <summary>
-    /// The update with the same text that is closest in time. The centre's own drafts do not count, because nobody has
-    /// read them.
+    /// The update with the same text that is closest in time, or the source's own from the item's time: an edited post
+    /// on Facebook keeps nothing else. The centre's own drafts do not count, because nobody has read them.
     /// </summary>
-    private async Task<UpdateId?> FindNearestWithSameText(
+    private async Task<UpdateId?> FindByTextOrTime(
         OrganisationId centre,
         IncomingItem item,
         DateTimeOffset at,
@@ -208,7 +206,8 @@ internal sealed class ItemMatcher(KnownItems knownItems)
     {
         var text = KnownItems.ToComparableText(item.Text.Title, item.Text.Body);
         var nearby = await knownItems.ListAroundTime(centre, at, cancellation);
-        foreach (var candidate in nearby.Where(IsSameText).OrderBy(it => (it.PublishedAt - at).Duration()))
+        var candidates = nearby.Where(it => IsEarlierVersion(it) || IsSameText(it));
+        foreach (var candidate in candidates.OrderBy(it => (it.PublishedAt - at).Duration()))
         {
             var keys = await knownItems.KeysOf(centre, candidate.Update, cancellation);
             if (!DuplicateRules.AreDistinctByKeys(item.Source, item.Keys, candidate.ImportedFromSource, keys))
@@ -219,6 +218,8 @@ internal sealed class ItemMatcher(KnownItems knownItems)
 
         return null;
 
+        bool IsEarlierVersion(KnownItem other) => other.ImportedFromSource == item.Source && HasTimeOf(item, other);
+
         bool IsSameText(KnownItem other) =>
             other is not { IsWrittenByStaff: true, State: UpdateState.Draft }
             && DuplicateRules.AreCloseInTime(
@@ -227,7 +228,7 @@ internal sealed class ItemMatcher(KnownItems knownItems)
                 other.PublishedAt,
                 other.ImportedFromSource == item.Source
             )
-            && DuplicateRules.AreSameNews(text, other.ComparableText);
+            && DuplicateRules.Repeats(text, other.ComparableText);
     }
 
     /// <summary>
@@ -264,11 +265,12 @@ internal sealed class ItemMatcher(KnownItems knownItems)
             .ToHashSet();
         var matches =
             from old in await knownItems.TextsImportedBefore(centre, moved, item.Published, cancellation)
-            let isAlike = old.IsErased
+            let hasSameWords = old.IsErased
                 ? withSameWords.Contains(old.Item.Update)
-                : DuplicateRules.AreSameNews(text, old.Item.ComparableText)
+                : DuplicateRules.Repeats(text, old.Item.ComparableText)
+            let hasSameTitleAndTime = old.Item.HasTitle(item.Text.Title) && HasTimeOf(item, old.Item)
             let isIdentical = old.Hash == hash || old.Hash == unmarkedHash
-            where isIdentical || isAlike
+            where isIdentical || hasSameWords || hasSameTitleAndTime
             orderby isIdentical descending, (old.Item.PublishedAt - at).Duration()
             select old.Item;
         if (matches.FirstOrDefault() is { } match)
@@ -281,6 +283,10 @@ internal sealed class ItemMatcher(KnownItems knownItems)
             ? await knownItems.FindRemovedByPublicationTime(centre, published, cancellation)
             : null;
     }
+
+    /// <summary>Atom has fractions of a second, and RSS has none.</summary>
+    private static bool HasTimeOf(IncomingItem item, KnownItem known) =>
+        item.HasOwnTime && item.Published?.ToUnixTimeSeconds() == known.PublishedAt.ToUnixTimeSeconds();
 
     private static bool IsKeyOfKind(string key, string kind) => key.StartsWith(kind, StringComparison.Ordinal);
 }

@@ -18,12 +18,12 @@ namespace NetworkBackend.Imports;
 /// <para>Each imported post becomes an ordinary update. One grain for each centre imports the posts one at a time, so
 /// it recognises a duplicate even when two feeds deliver the same post at once. The event log records permanently which
 /// update each post became.</para>
-/// <para>A post that gets both a new URL and a very different text is imported as a new update.</para>
+/// <para>A post without an id that gets a new URL, time and text at once is imported as a new update.</para>
 /// <para>Rejected alternative: Recording an event each time a feed is polled. Most polls find nothing new.</para>
 /// <para>Rejected alternative: Imported items in lists of their own. Every feed, page and permission check would have
 /// to handle a second kind of news.</para>
-/// <para>Rejected alternative: Detecting duplicates by a similarity score alone. "open 10–14" and "open 10–15" would
-/// count as duplicates, although they give different hours.</para>
+/// <para>Rejected alternative: Detecting duplicates by a similarity score. A notice with "open" and the same with
+/// "closed" would count as duplicates.</para>
 /// </remarks>
 [GrainType("intake")]
 internal sealed partial class NewsImportGrain(
@@ -260,7 +260,7 @@ internal sealed partial class NewsImportGrain(
                 imported.PublishedAt,
                 knownItem.PublishedAt,
                 isOfOneSource: false
-            ) && DuplicateRules.AreSameNews(knownItem.ComparableText, imported.ComparableText)
+            ) && DuplicateRules.Repeats(imported.ComparableText, knownItem.ComparableText)
         );
         foreach (var item in candidates)
         {

@@ -232,17 +232,17 @@ internal sealed class PostMatcher(KnownItems knownItems, PostCopies copies, Lost
         var written = await knownItems.WrittenByStaffAround(owner, at, cancellation);
         var sayings = post.Texts.Select(it => KnownItems.ToComparableText(it.Title, it.Body)).ToList();
         var twins = written
-            .Where(it => (isOwnAddress && ItemKeys.DigestOfAddress(it.OriginalUrl) == address) || IsAlike(it.Item))
+            .Where(it => (isOwnAddress && ItemKeys.DigestOfAddress(it.OriginalUrl) == address) || IsRepeated(it.Item))
             .OrderBy(it => (it.Item.PublishedAt - at).Duration());
         var candidates = await copies.ReadWithMergeTargets(twins.Select(it => it.Item.Update), cancellation);
         return candidates.Find(it =>
             it.TextWrittenBy == PostWriter.Staff && it.View.Content.Audience == Audience.Public
         );
 
-        bool IsAlike(KnownItem item) =>
+        bool IsRepeated(KnownItem item) =>
             sayings.Exists(text =>
                 DuplicateRules.AreCloseInTime(text, at, item.PublishedAt, isOfOneSource: false)
-                && DuplicateRules.AreSameNews(text, item.ComparableText)
+                && DuplicateRules.Repeats(text, item.ComparableText)
             );
     }
 }

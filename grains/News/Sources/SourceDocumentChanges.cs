@@ -62,6 +62,7 @@ internal sealed record SourceDocumentChanges(
             it => PolledItemDigests.CombinedDigestsOf(it.Value.Item, settings.Language)
         );
         var isFirst = before is { Items: null, Succeeded: not null };
+        var itemsByTime = found.Values.ToLookup(it => it.Item.Published);
         List<IncomingItem> changed = [];
         var pictures = ImmutableDictionary.CreateBuilder<string, PolledPictures>();
         var downloads = ImmutableDictionary.CreateBuilder<string, ImmutableArray<string>>();
@@ -83,7 +84,8 @@ internal sealed record SourceDocumentChanges(
             {
                 var incoming = ToIncomingItem(source, settings, item, WithFormerKey(key, allKeys), isFirst);
                 ItemReading reading = new(item.IsSummary, WasSummary: before.GivesSummaries, IsRepeated: isFirst);
-                changed.Add(incoming with { HasSameText = hasSameText, Reading = reading });
+                var hasOwnTime = itemsByTime[item.Published].Count() == 1;
+                changed.Add(incoming with { HasSameText = hasSameText, Reading = reading, HasOwnTime = hasOwnTime });
             }
         }
 

@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using System.Text.RegularExpressions;
 using NetworkBackend.Formats.FeedParsing.Recognising;
 
@@ -20,8 +19,9 @@ internal sealed record NewsText(string Title, string Text)
 /// <item>Within one source, ids decide if both items have one, and URLs otherwise. Two ids or two URLs are two items,
 /// whatever their texts.</item>
 /// <item>Between sources, the URL decides, unless several items have it.</item>
-/// <item>Otherwise the texts and titles decide: they must be alike, contain the same numbers, days and months, and be
-/// published at about the same time.</item>
+/// <item>Within one source, the time of publication decides next, unless several items have it.</item>
+/// <item>Otherwise equal words decide, if both were published at about the same time. A likeness only asks staff,
+/// because one word can turn an invitation into a cancellation.</item>
 /// </list>
 /// Pure.
 /// </summary>
@@ -32,16 +32,6 @@ internal static partial class DuplicateRules
 
     /// <summary>The limit for a post that appears again with another URL: it keeps its own time.</summary>
     private static readonly TimeSpan sameDay = TimeSpan.FromHours(12);
-
-    /// <summary>The number of letters and digits from which a text can be compared without its title.</summary>
-    private const int LongEnough = 60;
-
-    // csharpier-ignore
-    private static readonly FrozenSet<string> small = FrozenSet.Create(
-        StringComparer.Ordinal,
-        "og", "i", "på", "til", "en", "et", "ei", "ein", "eit", "å", "er", "for", "av", "fra", "frå", "med", "om", "vi", "du", "de", "dere", "dykk", "det",
-        "den", "som", "les", "mer", "meir", "her", "nå", "no",
-        "velkommen", "velkomen", "the", "an", "and", "of", "to", "in", "on", "at", "with", "welcome");
 
     /// <summary>True if the keys prove that an item and an update are different, whatever their texts.</summary>
     /// <param name="item">The keys of the item. None of its stronger keys belongs to the update.</param>
@@ -74,13 +64,23 @@ internal static partial class DuplicateRules
         return areTwoPosts || haveTwoIds || (from == source && haveTwoAddresses);
     }
 
-    /// <summary>True if two texts with their titles are the same news.</summary>
-    public static bool AreSameNews(NewsText one, NewsText other) =>
-        TextSimilarity
-            .NumberAndDateWords(one.TitleAndText)
-            .SetEquals(TextSimilarity.NumberAndDateWords(other.TitleAndText))
-        && TextSimilarity.TrigramSimilarity(one.Text, other.Text) >= TextSimilarity.Same
-        && TitlesAgree(one, other);
+    /// <summary>
+    /// True if an item adds nothing to known news: its text has the same words, and its title repeats the beginning of
+    /// the known title or text.
+    /// </summary>
+    public static bool Repeats(NewsText item, NewsText known)
+    {
+        string[] words = [.. Fingerprint.SplitIntoWords(item.Text)];
+        if (words.Length == 0 || !words.SequenceEqual(Fingerprint.SplitIntoWords(known.Text)))
+        {
+            return false;
+        }
+
+        string[] title = [.. Fingerprint.SplitIntoWords(item.Title)];
+        return BeginsWithTitle(known.Title) || BeginsWithTitle(known.Text);
+
+        bool BeginsWithTitle(string text) => Fingerprint.SplitIntoWords(text).Take(title.Length).SequenceEqual(title);
+    }
 
     /// <summary>True if two equal texts are close enough in time to be the same news.</summary>
     /// <param name="published">When one was published; null if it is unknown.</param>
@@ -114,25 +114,6 @@ internal static partial class DuplicateRules
         published is { } at
         && (at - known).Duration() > Near
         && Fingerprint.Normalise(title) != Fingerprint.Normalise(knownTitle);
-
-    /// <summary>
-    /// True if neither title adds anything that the other item does not contain. A title that is only the beginning of
-    /// its own text was generated. It cannot be compared, and a long text does not need it.
-    /// </summary>
-    private static bool TitlesAgree(NewsText one, NewsText other) =>
-        ((IsTitleStartOfText(one) || IsTitleStartOfText(other)) && Fingerprint.Normalise(one.Text).Length >= LongEnough)
-        || (AreTitleWordsIn(one.Title, other) && AreTitleWordsIn(other.Title, one));
-
-    private static bool IsTitleStartOfText(NewsText text) =>
-        Fingerprint.Normalise(text.Text).StartsWith(Fingerprint.Normalise(text.Title), StringComparison.Ordinal);
-
-    private static bool AreTitleWordsIn(string title, NewsText other)
-    {
-        string[] words = [.. Fingerprint.SplitIntoWords(title)];
-        string[] saying = [.. words.Where(it => !small.Contains(it))];
-        var otherWords = Fingerprint.SplitIntoWords(other.TitleAndText).ToHashSet(StringComparer.Ordinal);
-        return (saying.Length > 0 ? saying : words).All(otherWords.Contains);
-    }
 
     private static bool HasKeyWithPrefix(ImmutableArray<string> keys, string beginning) =>
         keys.Any(it => it.StartsWith(beginning, StringComparison.Ordinal));

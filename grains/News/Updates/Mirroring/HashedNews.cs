@@ -1,3 +1,4 @@
+using NetworkBackend.Formats.FeedParsing.Cleaning;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -20,6 +21,11 @@ internal sealed record HashedNews(
             photo.Caption ?? shown.Gallery.FirstOrDefault(it => it.Id == photo.Id)?.Caption
         ));
         var originals = update.Following.WithoutTranslations(shown.Texts);
+        if (originals.Any(it => IsSummary(it, news)))
+        {
+            news = news with { Reading = news.Reading with { WasSummary = true } };
+        }
+
         var text = TextToTake(news, update, originals.FirstOrDefault());
         var content = shown.WithPictures(pictures) with
         {
@@ -40,6 +46,10 @@ internal sealed record HashedNews(
         };
         return new(news, from, hashes, link is null ? texts : texts.Add(link));
     }
+
+    /// <summary>True if the import has marked a text as an excerpt, or it equals the source's summary.</summary>
+    private static bool IsSummary(UpdateText shown, ImportedNews news) =>
+        ExcerptMark.RemoveFrom(shown.Body) != shown.Body || (news.Reading.IsSummary && shown.Body == news.Text.Body);
 
     /// <summary>An export knows the language of each post, and a feed only that of its website.</summary>
     private static UpdateText TextToTake(ImportedNews news, Update update, UpdateText? shown) =>

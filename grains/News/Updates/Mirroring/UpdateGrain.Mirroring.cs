@@ -30,13 +30,13 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
 
         async Task<Decision<UpdateEvent>> PlanComparison(Update before, ImmutableArray<UpdateEvent> events)
         {
-            if (!before.MustBeComparedWith(news))
+            if (!before.MustBeComparedWith(hashed.News))
             {
                 return Decision.AlreadySo;
             }
 
             var postHistory = await lookup.LoadPostHistory(Id, cancellation);
-            var original = news.ToOriginal() with { NewTexts = hashed.Texts };
+            var original = hashed.News.ToOriginal() with { NewTexts = hashed.Texts };
             return await originals.PlanComparison(postHistory, before.With(events), original, cancellation);
         }
     }

@@ -85,9 +85,7 @@ internal sealed class OriginalErasure(UpdateHistory history, UpdateLookup lookup
         }
 
         async Task<bool> MayHaveName(string idHash) =>
-            await history.ReadBodyText(idHash, cancellation) is { } id
-            && OriginalLinks.IsAddress(id, links)
-            && OriginalLinks.HasHiddenWord(id, shown);
+            await history.ReadBodyText(idHash, cancellation) is { } id && OriginalLinks.IsAddress(id, links);
     }
 
     /// <summary>The links and former ids that are stored for the update, by the hashes of their texts.</summary>

@@ -28,21 +28,6 @@ internal static partial class OriginalLinks
     }
 
     /// <summary>
-    /// True if an address's slug has a word that the update does not show, which can be an erased name.
-    /// </summary>
-    public static bool HasHiddenWord(string address, UpdateContent shown)
-    {
-        var path = HttpUrl.IsValid(address) ? new Uri(address).PathAndQuery : address;
-        var withoutDigits = DigitsPattern().Replace(Uri.UnescapeDataString(path), " ");
-        var slug = withoutDigits.Split('/').LastOrDefault(it => it.Any(char.IsLetter)) ?? "";
-        var shownWords = PostWords.WordsOf(shown).Select(AsInSlug);
-        return PostWords.WordsOf(slug).Select(AsInSlug).Except(shownWords).Any();
-
-        static string AsInSlug(string word) =>
-            word.ToLowerInvariant().Replace("æ", "ae", StringComparison.Ordinal).Replace('ø', 'o').Replace('å', 'a');
-    }
-
-    /// <summary>
     /// Deletes the redirects from an imported website, except those that have only the post's number.
     /// </summary>
     public static Statement DeleteRedirectsStatement(UpdateId update)
@@ -63,12 +48,7 @@ internal static partial class OriginalLinks
         );
     }
 
-    /// <summary>
-    /// Such as WordPress's guid, <c>https://example.org/?p=17</c>, or <c>https://example.org/node/17</c>.
-    /// </summary>
-    [GeneratedRegex(@"^https?://[^/?]+(?:/[a-z]+)?(?:/?\?[a-z_]+=|/)[0-9]+/?$")]
+    /// <summary>Such as WordPress's guid, <c>https://example.org/?p=17</c>, which is not made from the post.</summary>
+    [GeneratedRegex(@"^https?://[^/?]+(?:(?:/[a-z]+)?/?\?[a-z_]+=|/)[0-9]+/?$")]
     private static partial Regex NumberedAddressPattern();
-
-    [GeneratedRegex("[0-9]+")]
-    private static partial Regex DigitsPattern();
 }

@@ -25,10 +25,6 @@ internal static partial class PostWords
             );
     }
 
-    public static IEnumerable<string> WordsOf(UpdateContent content) => PassagesOf(content).SelectMany(WordsOf);
-
-    public static IEnumerable<string> WordsOf(string passage) => WordPattern().Matches(passage).Select(it => it.Value);
-
     /// <inheritdoc cref="ChangedOriginal.MissingWords"/>
     public static ImmutableArray<string> ListMissingWords(UpdateContent shown, UpdateContent original)
     {
@@ -99,6 +95,10 @@ internal static partial class PostWords
 
     public static UpdateContent ContentOf(ImmutableArray<UpdateText> texts) =>
         new(texts, Topics: [], Tags: [], Networks: []);
+
+    private static IEnumerable<string> WordsOf(UpdateContent content) => PassagesOf(content).SelectMany(WordsOf);
+
+    private static IEnumerable<string> WordsOf(string passage) => WordPattern().Matches(passage).Select(it => it.Value);
 
     private static Dictionary<string, int> CountWords(UpdateContent content) =>
         WordsOf(content)

@@ -93,12 +93,17 @@ internal sealed partial record Update
         return this with { IsHiddenForComparison = IsHiddenForComparison && mayReturn };
     }
 
-    private Update With(OriginalChanged changed) =>
-        this with
+    private Update With(OriginalChanged changed)
+    {
+        // A source remembers the form of its feed only until the next poll.
+        var learnsForm = changed.Writer == PostWriter.Source && ImportOrigin is { IsWhole: null };
+        return this with
         {
+            ImportOrigin = learnsForm ? ImportOrigin! with { IsWhole = !changed.WasSummary } : ImportOrigin,
             Originals = Originals.Add(changed),
             OriginalToCompare = changed.Writer == OriginalToCompare?.Writer ? changed : OriginalToCompare,
         };
+    }
 
     private Update With(OriginalLinkErased erased) =>
         WithImportOrigin(ImportOrigin is null ? null : ImportOrigin with { LinkHash = null }) with

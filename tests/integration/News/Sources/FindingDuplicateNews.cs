@@ -41,6 +41,54 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
         );
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task an_item_with_one_other_word_is_published_and_proposed_for_merging(bool isImportedFirst)
+    {
+        var source = await RegisterSource(Feed(Item("1", "Kafé", $"{Story} Det blir ikke noe av.")));
+        if (isImportedFirst)
+        {
+            await PollSource(source);
+        }
+
+        await PublishOwnUpdate("Kafé", $"{Story} Det blir noe av.");
+        await PollSource(source);
+
+        await AssertShownOnce("Kafé", "Kafé");
+        Assert.Single((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items);
+    }
+
+    [Fact]
+    public async Task a_mirrored_post_with_one_other_word_is_published()
+    {
+        await PublishOwnUpdate("Kafé", $"{Story} Det blir noe av.");
+        var post = new { texts = ExampleItems.InBokmal("Kafé", $"{Story} Det blir ikke noe av.") };
+
+        await Editor.Put($"/v1/external-updates/{Centre}/1", post).IsStatus(201);
+
+        await AssertShownOnce("Kafé", "Kafé");
+    }
+
+    [Theory, InlineData(0, false, 1), InlineData(0, true, 2), InlineData(2, false, 2)]
+    public async Task an_item_without_id_or_url_replaces_only_the_missing_item_with_its_time(
+        int hoursLater,
+        bool isFirstListed,
+        int count
+    )
+    {
+        var first = GivenFeeds.Item("Gruppe", $"{Story} For menn.", $"<pubDate>{yesterday:R}</pubDate>");
+        var later = yesterday.AddHours(hoursLater);
+        var second = GivenFeeds.Item("Gruppe", $"{Story} For kvinner.", $"<pubDate>{later:R}</pubDate>");
+        var source = await RegisterSource(Feed(first));
+        await PollSource(source);
+
+        Serve(Feed(isFirstListed ? first + second : second));
+        await PollSource(source);
+
+        var updates = await Task.WhenAll((await ReadFeedUpdateIds()).Select(it => Editor.Get($"/v1/updates/{it}")));
+        Assert.Equal(count, updates.Length);
+        Assert.Single(updates, it => Body(it).EndsWith("For kvinner.", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task redacting_an_imported_update_hides_its_original_link()
     {

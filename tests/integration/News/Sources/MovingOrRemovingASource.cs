@@ -88,6 +88,20 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
+    public async Task a_post_with_a_new_text_is_known_by_its_title_and_time_after_a_move()
+    {
+        await PollSource(await RegisterSource(Feed(Post("old", "old", "Musikk", $"{Story} Fra Gamlehuset."))));
+        var before = await ReadFeedUpdateIds();
+        Serve(Feed(Post("new", "new", "Musikk", $"{Story} Fra Nyhuset.")), "/moved");
+
+        using var staff = await OpenSources();
+        await staff.Press("Lagre adressen", ("ny-adresse", Elsewhere.At("/moved").AbsoluteUri));
+        await staff.Press("Les nå");
+
+        Assert.Equal(before, await ReadFeedUpdateIds());
+    }
+
+    [Fact]
     public async Task the_same_invitation_of_another_week_is_imported_after_a_move()
     {
         var lastWeek = Post("old", "old", "Musikk", Story, daysEarlier: 7);

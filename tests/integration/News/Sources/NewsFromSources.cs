@@ -57,7 +57,10 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
                             items[i].Url,
                             items[i].Published,
                             false
-                        ),
+                        )
+                        {
+                            Reading = new(items[i].IsSummary, WasSummary: false, IsRepeated: false),
+                        },
                         CancellationToken.None
                     )
             );

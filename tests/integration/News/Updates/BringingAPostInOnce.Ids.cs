@@ -157,6 +157,20 @@ public sealed partial class BringingAPostInOnce
             [(await SendAs("1", title: one)).Tag, (await SendAs("2", title: other)).Tag];
     }
 
+    [Fact]
+    public async Task an_erasure_takes_an_id_that_is_an_address_although_its_last_words_are_shown()
+    {
+        var name = Gateway.UniqueName("navngitt");
+        var address = $"https://{Host}/{name}/min-historie/";
+        var id = (await Send(Uri.EscapeDataString(address), "Min historie", address)).Text("id");
+        var correction = new { texts = ExampleItems.InBokmal("Min historie", "Uten navn."), eraseEarlier = true };
+
+        await Editor.Patch($"/v1/updates/{id}", correction, IfMatch.Any).IsStatus(200);
+
+        await AssertNotStored(name);
+        Assert.Single((await Editor.Get($"{Posts}?erased=true")).Items);
+    }
+
     private Task<Reply> SendAs(string id, string body = Words, string title = "Tur", bool publish = true)
     {
         object[] texts = ExampleItems.InBokmal(title, body);

@@ -65,7 +65,6 @@ public class ReadingWhatFetchRssWrites
             "Verdensdagen for psykisk helse\nVårres står på stand på Nidaros DPS 10. oktober. Kom innom for vafler og en prat.";
         var (items, _) = Read("varres", "Vårres regionalt brukerstyrt senter");
         Assert.InRange(TextSimilarity.RareWordOverlap(items[0].PlainBody, own), TextSimilarity.Asked, 1);
-        Assert.InRange(TextSimilarity.TrigramSimilarity(items[0].PlainBody, own), 0, 0.5);
     }
 
     private static (IReadOnlyList<CleanItem> Items, IReadOnlyList<IReadOnlyList<ItemKey>> Keys) Read(

@@ -114,13 +114,9 @@ public class ComparingWithTheOriginal
     [Theory]
     [InlineData("https://senteret.example/torunn-er-rusfri/", true), InlineData("torunn-er-rusfri", true)]
     [InlineData("https://senteret.example/?p=17", false), InlineData("17", false), InlineData("post-17", false)]
+    [InlineData("https://senteret.example/kari/17", true), InlineData("https://senteret.example/blogg/?p=17", false)]
     public void an_external_id_is_an_address_only_with_its_words(string id, bool isAddress) =>
         Assert.Equal(isAddress, OriginalLinks.IsAddress(id, ["https://senteret.example/2017/torunn-er-rusfri/"]));
-
-    [Theory, InlineData("tur-til-fjells-2", false), InlineData("https://senteret.example/2017/tur-med-kari/", true)]
-    [InlineData("https://senteret.example/aktuelt/vi-var-pa-tur/", false), InlineData("kari/17", true)]
-    public void an_address_can_hold_an_erased_name_only_in_a_word_that_is_not_shown(string address, bool hasHidden) =>
-        Assert.Equal(hasHidden, OriginalLinks.HasHiddenWord(address, Post(Edited)));
 
     private static UpdateContent Post(string body) => PostWords.ContentOf([new("nb", "Tur til fjells", body)]);
 

@@ -87,6 +87,40 @@ public class TakingAPostOver
         Assert.True(changed.KeepsBodyAgainst(excerpt));
     }
 
+    [Theory]
+    [InlineData("Velkommen til oss!", false, "Velkommen til oss!")]
+    [InlineData("Velkommen til oss!", true, "Vel møtt […]")]
+    [InlineData("Velkommen […]", false, "Vel møtt […]")]
+    public void an_excerpt_replaces_the_text_of_an_earlier_release_only_if_that_is_a_summary(
+        string body,
+        bool feedGaveSummaries,
+        string expected
+    )
+    {
+        UpdateText stored = new("nb", "Åpen dag", body);
+        var current = Import(Update.None, PostWords.ContentOf([]), post with { Text = stored });
+        var earlier = current with { ImportOrigin = current.ImportOrigin! with { IsWhole = null } };
+        var excerpt = post with
+        {
+            Text = stored with { Body = "Vel møtt […]" },
+            Reading = new(IsSummary: true, feedGaveSummaries, IsRepeated: false),
+        };
+
+        var changed = Import(earlier, PostWords.ContentOf([stored]), excerpt);
+
+        Assert.Equal(StoredTextFactory.Hash("Åpen dag", expected), changed.Hashes.Texts[0].Hash);
+    }
+
+    [Fact]
+    public void the_whole_text_of_an_earlier_release_also_outlasts_the_second_excerpt()
+    {
+        var earlier = imported with { ImportOrigin = imported.ImportOrigin! with { IsWhole = null } };
+        OriginalChanged first = new(PostWriter.Source, earlier.Hashes, IsSummary: true, WasSummary: false);
+        var second = corrected with { Reading = new(IsSummary: true, WasSummary: true, IsRepeated: false) };
+
+        Assert.True(earlier.After(Decision.Of<UpdateEvent>(first)).KeepsBodyAgainst(second));
+    }
+
     [Theory, InlineData(true), InlineData(false)]
     public void a_podcast_leaves_only_if_the_source_reports_sound(bool isReported)
     {

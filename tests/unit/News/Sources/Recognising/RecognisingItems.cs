@@ -90,25 +90,6 @@ public class RecognisingItems
         Assert.NotEmpty(ItemKeys.Compute([Item(null, null, "")], "src-a")[0]);
 
     [Theory]
-    [InlineData(Text, Text + " 🙂", true)]
-    [InlineData(Text, "Vi inviterer til kafe med levende musikk, og alle som vil kan komme innom oss!", true)]
-    [InlineData("Åpent i dag 10–14", "Åpent i dag 10–15", false)]
-    [InlineData(Text + " Klokka 10.", Text + " Klokka 11.", false)]
-    [InlineData(Text + " På mandag.", Text + " På tirsdag.", false)]
-    [InlineData("Åpent i dag", "Åpent i kveld", false)]
-    [InlineData(Text, "Styret har sagt ja til å være med på høringen om den nye planen for psykisk helse.", false)]
-    [InlineData("", "", false)]
-    public void text_similarity_is_symmetric_and_separates_the_same_text_from_different_texts(
-        string one,
-        string other,
-        bool same
-    )
-    {
-        Assert.Equal(same, TextSimilarity.TrigramSimilarity(one, other) >= TextSimilarity.Same);
-        Assert.Equal(TextSimilarity.TrigramSimilarity(one, other), TextSimilarity.TrigramSimilarity(other, one));
-    }
-
-    [Theory]
     [InlineData(
         "Vi inviterer alle til senteret for psykisk helse og rus",
         "Psykisk helse og rus: senteret inviterer alle"

@@ -16,13 +16,21 @@ public class TellingNewsApart
     [InlineData("the same by two sources", "Kafé på torsdag", Long, "Kafé på torsdag", Long + " 🎶", true)]
     [InlineData(
         "a post has no title, so its program took the beginning",
-        "Musikkafé hos oss",
-        Long,
         "Vi inviterer til kafé med levende musikk…",
+        Long,
+        "Musikkafé hos oss",
         Long,
         true
     )]
     [InlineData("a shorter title", "Kafé", Long, "Kafé med musikk", Long, true)]
+    [InlineData("a longer title", "Kafé er avlyst", Long, "Kafé", Long, false)]
+    [InlineData("a cancelled untitled post", "Avlyst: kafé", Long, "Vi inviterer til kafé", Long, false)]
+    [InlineData("a title from the text", "Avlyst", "Kafé. Avlyst ved snø.", "Kafé", "Kafé. Avlyst ved snø.", false)]
+    [InlineData("a negation", "Kafé", Long + " Det blir ikke noe av.", "Kafé", Long + " Det blir noe av.", false)]
+    [InlineData("open or closed", "Kafé", Long + " Vi har stengt.", "Kafé", Long + " Vi har åpent.", false)]
+    [InlineData("another group", "Kafé", Long + " For menn.", "Kafé", Long + " For kvinner.", false)]
+    [InlineData("the same digits in other hours", "Kafé", "Åpent 1–12", "Kafé", "Åpent 11–2", false)]
+    [InlineData("no words", "Bilder", "🎶", "Bilder", "🙂", false)]
     [InlineData(
         "other titles over one line",
         "Yoga for alle",
@@ -68,7 +76,7 @@ public class TellingNewsApart
         "Vi inviterer til kafé med levande musikk og god mat, og alle som har lyst er hjarteleg velkomne til å kome innom oss.",
         false
     )]
-    public void two_texts_are_duplicates_only_if_their_titles_and_numbers_agree(
+    public void an_item_repeats_known_news_only_with_equal_words(
         string what,
         string title,
         string text,
@@ -78,8 +86,7 @@ public class TellingNewsApart
     )
     {
         Assert.NotEmpty(what);
-        Assert.Equal(isSame, DuplicateRules.AreSameNews(new(title, text), new(otherTitle, otherText)));
-        Assert.Equal(isSame, DuplicateRules.AreSameNews(new(otherTitle, otherText), new(title, text)));
+        Assert.Equal(isSame, DuplicateRules.Repeats(new(title, text), new(otherTitle, otherText)));
     }
 
     [Theory]
