@@ -160,7 +160,7 @@ public sealed partial class BringingAPostInOnce
     [Fact]
     public async Task an_erasure_takes_an_id_that_is_an_address_although_its_last_words_are_shown()
     {
-        var name = Gateway.UniqueName("navngitt");
+        var name = Gateway.UniqueName("mappenavn");
         var address = $"https://{Host}/{name}/min-historie/";
         var id = (await Send(Uri.EscapeDataString(address), "Min historie", address)).Text("id");
         var correction = new { texts = ExampleItems.InBokmal("Min historie", "Uten navn."), eraseEarlier = true };
