@@ -57,8 +57,8 @@ internal static class FileApiRules
             The server also checks files for personal data. This check covers some parts that the search does not index:
             comments, deletions in tracked changes, long numbers in Excel cells, descriptions of pictures, and the author and
             title in the file's properties. The desk [asks for confirmation](/docs/manual/privacy#the-check-before-publishing)
-            before a file with possible personal data becomes public. A program that publishes an update with such
-            a file gets `409 update.findings_open`.
+            before a file with possible personal data becomes public. A program's update is refused only if the file has
+            an [identity number](/docs/manual/api/updates#personal-data).
             """
         );
 

@@ -53,8 +53,8 @@ internal static class ExternalUpdateOperations
         stored again. An `externalId` that is such an address is erased too, unless the update still shows all its words.
         It still works, but is listed only with `erased=true`.
 
-        A post without `originalUrl` is [checked for personal data](/docs/manual/api/updates#personal-data) like other
-        news. One with it is not, so send only what is public at that address.
+        A post without `originalUrl` is [checked for identity numbers](/docs/manual/api/updates#personal-data) like
+        other news. One with it is not, so send only what is public at that address.
 
         If you send your published post under a new id with `"publish": false`, the draft is `ignored`.
 

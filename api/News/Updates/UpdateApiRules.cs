@@ -33,10 +33,9 @@ internal static class UpdateApiRules
                 UpdateOperations.ScheduleUpdate,
             ],
             """
-            **Personal data.** A request that would publish or schedule
-            [possible personal data](/docs/manual/privacy#the-check-before-publishing) returns `409 update.findings_open`,
-            and saves nothing. Remove the passage, or save a draft that a person publishes at the desk. Passages that the
-            published update already has do not count.
+            **Personal data.** Publish only what is meant for the public. The server refuses only an
+            [identity number](/docs/manual/api/updates#personal-data) that the published update does not have already. It
+            then returns `409 update.findings_open` with the passage, and saves nothing.
             """
         );
 

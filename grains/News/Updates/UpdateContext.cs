@@ -29,8 +29,8 @@ internal sealed record UpdateContext(
     /// <summary>The texts that a new draft names by hash. Some are salted, so a decision cannot make them.</summary>
     public ImmutableArray<StoredText> DraftTexts { get; init; } = [];
 
-    /// <summary>True if a new update is published or scheduled with passages that a person must review.</summary>
-    public bool PublishesFindings { get; init; }
+    /// <summary>Null unless a program publishes or schedules a new update with an identity number.</summary>
+    public Refusal? IdentityNumberRefusal { get; init; }
 
     /// <summary>True if the owner is a member organisation.</summary>
     public bool IsOwnedByMember { get; init; }

@@ -37,10 +37,6 @@ internal static class UpdateRefusals
         RefusalKind.Forbidden, "update.publish_out_of_scope",
         "This publishes an update, or changes a text that is published or scheduled, and the key's scopes do not include `updates.publish`. "
         + "Leave `publish` out to save a draft, or use a key with that scope.");
-    public static Refusal FindingsOpen { get; } = new(
-        RefusalKind.Conflict, "update.findings_open",
-        "This may publish personal data, so nothing was saved: an identity or account number, a person's telephone number or e-mail address, "
-        + "or a name beside words about health. Remove it, or save a draft. The desk highlights each passage, and staff can approve it.");
     public static Refusal NotYourCentre { get; } = new(
         RefusalKind.Forbidden, "consent.not_your_centre", "Only the invited centre can respond. Use a key of that centre.");
     public static Refusal NotInvited { get; } = new(
@@ -137,6 +133,11 @@ internal static class UpdateRefusals
 
     public static Refusal NotCentres(string ids) => new(
         RefusalKind.Invalid, "update.not_a_centre", $"`inviteCentres` takes centres, and `inviteMembers` members. These are not centres: {ids}.");
+
+    public static Refusal HasIdentityNumber(string field, string passage) => new(
+        RefusalKind.Conflict, "update.findings_open",
+        $"This would publish an identity number, so nothing was saved. It is in `{field}`: {passage}. "
+        + "Remove it. If it is another kind of number, let staff approve it at the desk.");
 
     public static Refusal TextStillInUse(string languages) => new(
         RefusalKind.Conflict, "update.text_still_stands",

@@ -25,6 +25,17 @@ internal static class IdentifyingNumbers
                     .Concat(TelephoneNumbers.FindIn(text, run))
             );
 
+    /// <summary>
+    /// The identity numbers as they are written, with their digits. Some accounts have the same check digits, such as
+    /// one in eleven that begin with 1503, so a number in the groups of an account is left out.
+    /// </summary>
+    public static IEnumerable<(string Passage, string Digits)> FindIdentityNumbers(string text) =>
+        from found in FindIn(text)
+        where found.Kind == FindingKind.IdentityNumber
+        let passage = text[found.From..found.To]
+        where !IsGroupedAsAccount(passage, Digits.FindGroupSequences(passage).Single())
+        select (passage, found.CanonicalForm!);
+
     private static IEnumerable<ImmutableArray<DigitGroup>> SequencesWithDigitCount(
         int wanted,
         ImmutableArray<DigitGroup> run
@@ -93,8 +104,10 @@ internal static class IdentifyingNumbers
     /// account.
     /// </summary>
     private static bool IsSurelyAccount(string text, ImmutableArray<DigitGroup> groups) =>
-        (
-            Digits.FormatGroupLengths(groups.AsSpan()) is "4-2-5" or "4-4-3"
-            && Digits.HaveSingleSeparators(text, groups.AsSpan())
-        ) || NeighbouringWords.HasWordBefore(text, groups[0].From, "konto", "kontoen", "konton*");
+        IsGroupedAsAccount(text, groups)
+        || NeighbouringWords.HasWordBefore(text, groups[0].From, "konto", "kontoen", "konton*");
+
+    private static bool IsGroupedAsAccount(string text, ImmutableArray<DigitGroup> groups) =>
+        Digits.FormatGroupLengths(groups.AsSpan()) is "4-2-5" or "4-4-3"
+        && Digits.HaveSingleSeparators(text, groups.AsSpan());
 }

@@ -2,7 +2,7 @@ using NetworkBackend.Html;
 
 namespace NetworkBackend.Formats.PersonalDataDetector;
 
-/// <summary>Extends <see cref="PersonalDataCheck"/> to the decoded addresses of links, for the desk's question.</summary>
+/// <summary>Extends <see cref="PersonalDataCheck"/> to the decoded addresses of links.</summary>
 /// <remarks>A finding in an address covers the whole link, because its writer knows it only by its words.</remarks>
 internal static class PersonalDataInLinks
 {
@@ -20,6 +20,13 @@ internal static class PersonalDataInLinks
     /// <summary>Only the passages that appear when the addresses are decoded.</summary>
     public static IEnumerable<(PossibleFinding Passage, string What)> FindEncoded(string text) =>
         WrittenLink.FindIn(text).SelectMany(it => FindEncoded(it, findsNames: false));
+
+    /// <inheritdoc cref="IdentifyingNumbers.FindIdentityNumbers"/>
+    public static IEnumerable<(string Passage, string Digits)> FindIdentityNumbers(string text)
+    {
+        var decodedAddresses = WrittenLink.FindIn(text).Where(it => it.IsEncoded).Select(it => it.DecodedAddress);
+        return decodedAddresses.Prepend(text).SelectMany(IdentifyingNumbers.FindIdentityNumbers);
+    }
 
     private static IEnumerable<(PossibleFinding Passage, string What)> FindEncoded(WrittenLink link, bool findsNames)
     {

@@ -1,12 +1,12 @@
 namespace NetworkBackend.Updates;
 
-/// <summary>The result of checking an update's content for personal data. Pure.</summary>
+/// <summary>The result of checking an update's content for identity numbers. Pure.</summary>
 /// <param name="Checked">The state that the content belongs to, or that it changes.</param>
-/// <param name="HasFindings">True if the content has passages that a person must review.</param>
-internal sealed record PublicationReview(Update Checked, bool HasFindings)
+/// <param name="Finding">The refusal of its number; null if it adds none.</param>
+internal sealed record PublicationReview(Update Checked, Refusal? Finding)
 {
     /// <summary>
-    /// Refuses a decision that would make findings public, now or at a scheduled time. Refuses with
+    /// Refuses a decision that would make the number public, now or at a scheduled time. Refuses with
     /// <see cref="UpdateRefusals.WrittenMeanwhile"/> if the check must be repeated.
     /// </summary>
     public Decision<UpdateEvent> RefuseOpenFindings(Update before, Decision<UpdateEvent> decision)
@@ -25,6 +25,6 @@ internal sealed record PublicationReview(Update Checked, bool HasFindings)
             return UpdateRefusals.WrittenMeanwhile;
         }
 
-        return HasFindings ? UpdateRefusals.FindingsOpen : decision;
+        return Finding is null ? decision : Finding;
     }
 }

@@ -64,21 +64,21 @@ internal sealed partial class UpdateGrain : IUpdatePublishing
         return outcome.Refusal;
     }
 
-    /// <summary>Records a decision that publishes or schedules, unless findings of personal data hold it.</summary>
+    /// <summary>Records a decision that publishes or schedules, unless an identity number holds it.</summary>
     private Task<Outcome<UpdateView>> ReleaseDraft(
         Command command,
         Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
         CancellationToken cancellation
     )
     {
-        return UpdateFindings.AreCheckedFor(command, Committed.Owner)
+        return IdentityNumberCheck.AppliesTo(command, Committed.Owner)
             ? OptimisticWrite.RetryWhileOutdated(TryRelease)
             : Execute(command, decide, cancellation);
 
         async Task<WriteAttempt<UpdateView>> TryRelease()
         {
             var draft = Committed;
-            PublicationReview review = new(draft, await HasFindingsAsDraft(draft, cancellation));
+            PublicationReview review = new(draft, await CheckIdentityNumbersOfDraft(draft, cancellation));
             var outcome = await Execute(
                 command,
                 (it, viewer) => review.RefuseOpenFindings(it, decide(it, viewer)),
@@ -88,16 +88,15 @@ internal sealed partial class UpdateGrain : IUpdatePublishing
         }
     }
 
-    private async Task<bool> HasFindingsAsDraft(Update draft, CancellationToken cancellation)
+    private async Task<Refusal?> CheckIdentityNumbersOfDraft(Update draft, CancellationToken cancellation)
     {
         if (draft.State == UpdateState.Unknown || draft.WasPublishedOrIsScheduled)
         {
-            return false;
+            return null;
         }
 
         var content = await history.CurrentContent(cancellation);
-        ContentToPublish next = new(draft.Owner, content, FindsNames: draft.CopiedFrom is not null);
-        return await GrainFactory.HasFindings(next, cancellation);
+        return await GrainFactory.CheckIdentityNumbers(content, published: null, cancellation);
     }
 
     private Task<ImmutableArray<OrganisationId>> FindClosedOwner(Caller by, CancellationToken cancellation) =>

@@ -26,7 +26,7 @@ internal sealed record RevisionDecision(Update UpdateWhenPrepared, MergedContent
     /// <summary>The files to erase; null to keep earlier ones.</summary>
     public ReplacedFiles? FilesToErase { get; init; }
 
-    /// <summary>Null if the change is not checked for personal data.</summary>
+    /// <summary>Null if the change is not checked for identity numbers.</summary>
     public PublicationReview? Review { get; init; }
 
     /// <summary>A mirror sends every post again and again, so a plain change that changes nothing is not remembered.</summary>

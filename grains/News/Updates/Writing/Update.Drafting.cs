@@ -47,7 +47,7 @@ internal sealed partial record Update
             ?? CheckNewContent(draft, hashes, now)
             ?? CheckReferences(viewer.By, context)
             ?? CheckScheduledTime(draft, now)
-            ?? CheckFindings(context);
+            ?? context.IdentityNumberRefusal;
         if (refusal is not null)
         {
             return refusal;
@@ -155,9 +155,6 @@ internal sealed partial record Update
     /// <summary>The time must be valid in Norway, and lie in the future.</summary>
     private static Refusal? CheckScheduledTime(UpdateDraft draft, DateTimeOffset now) =>
         draft.PublishAt is { } moment ? ResolveFutureTime(moment, now).Refusal : null;
-
-    private static Refusal? CheckFindings(UpdateContext context) =>
-        context.PublishesFindings ? UpdateRefusals.FindingsOpen : null;
 
     private static ImmutableArray<UpdateEvent> RequestedPublicationEvents(UpdateDraft draft, UpdateDrafted drafted) =>
         draft switch

@@ -124,11 +124,10 @@ internal sealed partial class UpdateGrain : IUpdateDrafting
         draft = draft with { Content = draft.Content with { Files = files } };
         var context = await lookup.LoadContext(command.By, draft, cancellation);
         var (hashes, texts) = UpdateTexts.ToHashesAndTexts(draft.Content);
-        ContentToPublish next = new(draft.Owner, draft.Content, FindsNames: source is not null);
-        var hasFindings =
-            UpdateFindings.AreCheckedFor(command, draft, isFromPost: externalId is not null)
-            && await GrainFactory.HasFindings(next, cancellation);
-        context = context with { DraftTexts = texts, PublishesFindings = hasFindings };
+        var finding = IdentityNumberCheck.AppliesTo(command, draft, isFromPost: externalId is not null)
+            ? await GrainFactory.CheckIdentityNumbers(draft.Content, published: null, cancellation)
+            : null;
+        context = context with { DraftTexts = texts, IdentityNumberRefusal = finding };
 
         var outcome = await Execute(
             command,

@@ -106,17 +106,17 @@ internal sealed partial class UpdateGrain : IUpdateRevising
         var before = revision.UpdateWhenPrepared;
         var content = revision.Content;
         RevisionNeeds needs = new(content.Change, IsFromPost: revision.MirrorOrImportRevision is not null);
-        if (needs.IsPublicElsewhere || !UpdateFindings.AreCheckedFor(command, before.Owner))
+        if (needs.IsPublicElsewhere || !IdentityNumberCheck.AppliesTo(command, before.Owner))
         {
             return null;
         }
 
-        ContentToPublish next = new(before.Owner, content.After, FindsNames: before.CopiedFrom is not null)
-        {
-            Published = before.WasPublishedOrIsScheduled ? content.Before : null,
-        };
+        var published = before.WasPublishedOrIsScheduled ? content.Before : null;
         var becomesPublic = before.WasPublishedOrIsScheduled || needs.PublishesOrSchedules;
-        return new(before, HasFindings: becomesPublic && await GrainFactory.HasFindings(next, cancellation));
+        var finding = becomesPublic
+            ? await GrainFactory.CheckIdentityNumbers(content.After, published, cancellation)
+            : null;
+        return new(before, finding);
     }
 
     /// <summary>A conflict that is ambiguous stays in the change, to be refused once the caller is checked.</summary>

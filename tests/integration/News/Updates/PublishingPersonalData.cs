@@ -4,11 +4,17 @@ using NetworkBackend.Tests.Pictures;
 
 namespace NetworkBackend.Tests.Updates;
 
-/// <summary>A program publishes news with a passage that the desk would ask about.</summary>
+/// <summary>A program publishes news with passages that the desk would ask about.</summary>
 [Collection("desk")]
 public sealed class PublishingPersonalData(RunningGateway gateway) : IAsyncLifetime
 {
-    private const string Private = "Ring meg på 912 34 567.";
+    /// <summary>Of somebody who was born in 1854.</summary>
+    private const string Number = "010154 50068";
+
+    /// <summary>Of a test person of the population register.</summary>
+    private const string OtherNumber = "178570 50061";
+
+    private const string Private = $"Nummeret hennes er {Number}.";
     private const string FindingsOpen = "update.findings_open";
 
     private string _centre = "";
@@ -22,8 +28,29 @@ public sealed class PublishingPersonalData(RunningGateway gateway) : IAsyncLifet
 
     public Task DisposeAsync() => Task.CompletedTask;
 
+    [Theory]
+    [InlineData("Kari Lund har bekreftet at hun kommer på torsdag.")]
+    [InlineData("Turen med Per Holm er avhengig av været.")]
+    [InlineData("Torunn Vikesland har vært innlagt, og forteller om veien tilbake.")]
+    [InlineData("Ring meg på 29 99 88 77, eller skriv til kari@privat.example.")]
+    [InlineData("Gi en gave til 1503.54.50065.")]
+    public async Task news_without_an_identity_number_is_published(string body)
+    {
+        var created = await Create(body, publish: true).IsStatus(201);
+
+        Assert.Equal("published", created.Text("state"));
+    }
+
     [Fact]
-    public async Task a_finding_stops_every_way_to_publish_or_schedule()
+    public async Task the_refusal_has_the_field_and_the_passage()
+    {
+        var refused = await Create(Private, publish: true).IsProblem(409, FindingsOpen);
+
+        Assert.Contains($"`texts.nb`: {Number}.", refused.Text("detail"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task an_identity_number_stops_every_way_to_publish_or_schedule()
     {
         var later = new { publishAt = TestClock.Now.AddDays(9) };
         var scheduled = new
@@ -43,19 +70,20 @@ public sealed class PublishingPersonalData(RunningGateway gateway) : IAsyncLifet
     }
 
     [Fact]
-    public async Task a_correction_cannot_add_a_finding_to_a_text_byline_or_file()
+    public async Task a_correction_cannot_add_an_identity_number_to_a_text_byline_tag_or_file()
     {
         var path = (await Create("Vi var på tur.", publish: true).IsStatus(201)).Header("Location")!;
         var file = await _program.Send(
             "POST",
             $"/v1/files?owner={_centre}&name=liste.pdf",
-            new ByteArrayContent(Papers.Pdf("Ring 912 34 567")),
+            new ByteArrayContent(Papers.Pdf($"Kari {Number}")),
             ("Content-Type", "application/pdf")
         );
         object[] changes =
         [
             new { texts = Texts(Private) },
             new { byline = Private },
+            new { tags = new[] { "01015450068" } },
             new { files = new[] { file.Text("id") } },
         ];
 
@@ -66,7 +94,7 @@ public sealed class PublishingPersonalData(RunningGateway gateway) : IAsyncLifet
     }
 
     [Fact]
-    public async Task a_finding_in_a_pictures_alternative_text_stops_the_update()
+    public async Task an_identity_number_in_a_pictures_alternative_text_stops_the_update()
     {
         var upload = await _program.SendPhoto(Drawings.UniquePng(), $"owner={_centre}&alt={Private}");
         var picture = upload.IsStatus(201).Text("id");
@@ -84,23 +112,26 @@ public sealed class PublishingPersonalData(RunningGateway gateway) : IAsyncLifet
     }
 
     [Fact]
-    public async Task a_program_corrects_around_a_passage_that_staff_approved()
+    public async Task a_program_removes_a_name_beside_a_number_that_staff_approved_but_adds_no_other()
     {
-        const string Story = "Torunn Vikesland har diagnosen schizofreni.";
-        var draft = await Create(Story, publish: false);
+        var draft = await Create($"Torunn Vikesland og Per Holm var med. Saken har nummer {Number}.", publish: false);
+        var path = draft.Header("Location")!;
         using var staff = await Visitor.SignInAt(gateway, _centre);
         await staff.Open($"/desk/{_centre}/saker/{draft.Text("id")}");
         await staff.Press("Publiser");
         await staff.Press(staff.Page.QuerySelector("button.quiet[name]")!.TextContent.Trim());
 
-        var correction = new { texts = Texts($"{Story}\n\nTakk til alle.") };
-        var corrected = await _program.Patch(draft.Header("Location")!, correction, IfMatch.Any).IsStatus(200);
+        var withoutName = new { texts = Texts("Per Holm var med i sak 01015450068."), eraseEarlier = true };
+        var corrected = await _program.Patch(path, withoutName, IfMatch.Any).IsStatus(200);
 
         Assert.Equal("published", corrected.Text("state"));
+        var withAnother = new { texts = Texts($"Sakene har nummer {Number} og {OtherNumber}.") };
+        var refused = await _program.Patch(path, withAnother, IfMatch.Any).IsProblem(409, FindingsOpen);
+        Assert.Contains(OtherNumber, refused.Text("detail"), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task a_name_in_reused_minutes_is_a_finding()
+    public async Task news_from_minutes_is_published_with_its_names()
     {
         var plan = ExampleItems.Activity(_centre, format: "digital", period: "2020-01");
         var activity = (await _program.Post("/v1/activities", plan).IsStatus(201)).Text("id");
@@ -114,7 +145,7 @@ public sealed class PublishingPersonalData(RunningGateway gateway) : IAsyncLifet
             publish = true,
         };
 
-        await _program.Post("/v1/updates", news).IsProblem(409, FindingsOpen);
+        await _program.Post("/v1/updates", news).IsStatus(201);
     }
 
     [Fact]
@@ -122,7 +153,7 @@ public sealed class PublishingPersonalData(RunningGateway gateway) : IAsyncLifet
     {
         var path = $"/v1/external-updates/{_centre}/1";
         const string originalUrl = "https://senteret.example/1";
-        var another = Texts("Ring meg på 412 34 568.");
+        var another = Texts($"Nummeret hans er {OtherNumber}.");
 
         await _program.Put(path, new { texts = Texts(Private) }).IsProblem(409, FindingsOpen);
         await _program.Put(path, new { texts = Texts(Private), originalUrl }).IsStatus(201);

@@ -145,6 +145,30 @@ public class FindingNumbers(ITestOutputHelper output)
         );
 
     [Fact]
+    public void the_search_for_identity_numbers_returns_each_as_it_is_written() =>
+        Assert.All(IdentityNumbers, written =>
+            Assert.Equal(written, Assert.Single(PersonalDataInLinks.FindIdentityNumbers($"Se {written}.")).Passage)
+        );
+
+    [Fact]
+    public void the_search_for_identity_numbers_decodes_links()
+    {
+        var person = MadeUp.Person(1, 1, 54);
+        var link = $"https://example.org/?nr={MadeUp.Grouped(person, "%20", 6, 5)}";
+
+        Assert.Equal(person, Assert.Single(PersonalDataInLinks.FindIdentityNumbers(link)).Digits);
+    }
+
+    [Fact]
+    public void the_search_for_identity_numbers_passes_other_numbers_and_accounts_with_their_check_digits()
+    {
+        var account = MadeUp.Grouped(MadeUp.Person(15, 3, 54), ".", 4, 2, 5);
+        var others = Accounts.Concat(Telephones).Concat(Others).Append(account);
+
+        Assert.Empty(others.SelectMany(PersonalDataInLinks.FindIdentityNumbers));
+    }
+
+    [Fact]
     public void similar_looking_numbers_raise_no_false_alarm()
     {
         var wrong = Others.SelectMany(it => Sentences(it).SelectMany(text => Run(text))).ToList();
