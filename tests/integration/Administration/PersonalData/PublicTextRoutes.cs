@@ -82,6 +82,15 @@ internal sealed class PublicTextRoutes(Client program, string centre)
     /// <summary>The field <c>exceptions</c>, which cancels <see cref="Day"/>.</summary>
     public static JsonObject[] CancelledDay(Wording wording) => [WithReason(new { date = Day }, wording)];
 
+    public static IEnumerable<string> StringsIn(JsonElement json) =>
+        json.ValueKind switch
+        {
+            JsonValueKind.Object => json.EnumerateObject().SelectMany(it => StringsIn(it.Value)),
+            JsonValueKind.Array => json.EnumerateArray().SelectMany(StringsIn),
+            JsonValueKind.String => [json.GetString()!],
+            _ => [],
+        };
+
     public static string PathOfOffering(Reply reply) => $"/v1/offerings/{reply.Text("id")}";
 
     public Task<Reply> SendOffering(int externalId, JsonObject[] exceptions) =>

@@ -31,9 +31,29 @@ public sealed class SendingOtherWordings(RunningGateway gateway)
         "NAME er syk",
         "NAME har fått kreft",
         "NAME er på avrusning",
+        "Ring NAME hjemme på 29 99 88 77",
     ];
 
     private static readonly bool?[] flags = [null, true];
+
+    /// <summary>The public fields that <see cref="PublicFields"/> leaves out.</summary>
+    private static readonly string[] leftOut =
+    [
+        // A reason has a flag, and a test of its own here.
+        "ScheduleChange.reason",
+        "WeeklyException.reason",
+        // The findings in minutes and joint responses wait for a person.
+        "PartText.title",
+        "PartText.text",
+        "SectionText.title",
+        "SectionText.text",
+        "AmendmentAcceptance.text",
+        "GivenVerdict.text",
+        // It takes only the name of a town.
+        "OfferingPlace.town",
+        // Only the centre's staff see it.
+        "SourceDraft.label",
+    ];
 
     private static int Rounds => Trials.Size(usual: 1, atLong: 5, atSoak: 30);
 
@@ -59,6 +79,27 @@ public sealed class SendingOtherWordings(RunningGateway gateway)
         }
     }
 
+    [Fact]
+    public async Task every_public_field_is_accepted_and_shown_whatever_it_says()
+    {
+        Trials.Note($"wordings of public fields: seed {Trials.Seed}, {Rounds} rounds");
+        Random chance = new(Trials.Seed);
+        for (var round = 0; round < Rounds; round++)
+        {
+            foreach (var texts in new[] { harmlessTexts, sensitiveTexts })
+            {
+                var centre = await gateway.CreateCentre();
+                var program = await gateway.IssueKeyFor(centre, "leader");
+                PublicFields fields = new(gateway, program, centre, () => Draw(texts, chance));
+
+                await fields.SendAll();
+
+                Assert.True(!fields.Hidden.Any(), $"seed {Trials.Seed}, not shown: {string.Join(", ", fields.Hidden)}");
+                Assert.Equal(leftOut.Order(), PublicFields.Declarations.Keys.Except(fields.SentPlaces).Order());
+            }
+        }
+    }
+
     private static string Draw(string[] texts, Random chance)
     {
         var name = names[chance.Next(names.Length)];
@@ -66,13 +107,7 @@ public sealed class SendingOtherWordings(RunningGateway gateway)
     }
 
     private static bool Has(JsonElement json, string text) =>
-        json.ValueKind switch
-        {
-            JsonValueKind.Object => json.EnumerateObject().Any(it => Has(it.Value, text)),
-            JsonValueKind.Array => json.EnumerateArray().Any(it => Has(it, text)),
-            JsonValueKind.String => json.GetString()!.Contains(text, StringComparison.Ordinal),
-            _ => false,
-        };
+        PublicTextRoutes.StringsIn(json).Any(it => it.Contains(text, StringComparison.Ordinal));
 
     /// <summary>Asserts that a harmless and a sensitive text have the same outcome, and returns it.</summary>
     private async Task<WordingOutcome> SendBoth(
