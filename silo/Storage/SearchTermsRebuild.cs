@@ -66,6 +66,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
                 SELECT hash, stream, title, body FROM content
                 WHERE (hash, stream) > ({last.Hash}, {last.Stream}) AND (stream LIKE 'update/%' OR stream LIKE 'page/%') AND NOT redacted
                   AND ((body NOT LIKE {Attachments.Pattern} AND body NOT LIKE {GalleryTexts.Pattern}) OR (summary = '' AND terms <> ''))
+                  AND body NOT LIKE {Update.StoredTagsPattern}
                 ORDER BY hash, stream LIMIT {(long)Page}
                 """,
                 row =>

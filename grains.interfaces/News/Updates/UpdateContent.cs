@@ -41,7 +41,7 @@ public sealed partial record UpdateText(
 public sealed partial record UpdateContent(
     ImmutableArray<UpdateText> Texts,
     ImmutableArray<string> Topics,
-    [Text(60, ErasedBy.Nothing, MaxItems = 50, Kind = TextKind.Key, Public = true)] ImmutableArray<string> Tags,
+    [Text(60, ErasedBy.Redaction, MaxItems = 50, Kind = TextKind.Key, Public = true)] ImmutableArray<string> Tags,
     ImmutableArray<NetworkId> Networks,
     Audience Audience = Audience.Public,
     PictureId? Picture = null

@@ -246,7 +246,8 @@ internal sealed partial record Update
 
     public Update With(UpdateEvent change)
     {
-        var after = WithOwnFields(change);
+        var changed = WithOwnFields(change);
+        var after = changed.WithoutTagsHiddenBy(changed);
         var isImported = after.ImportOrigin is not null;
         return after with
         {
@@ -315,6 +316,7 @@ internal sealed partial record Update
             {
                 AnswerComments = AnswerComments.RemoveAll(other => redacted.Hashes.Contains(other.Hash)),
             },
+            TextsRedacted { OfTags: { } tags } => this with { TagErasures = TagErasures.Add(tags) },
             TextsRedacted { OfDrafts: true } redacted => this with
             {
                 ErasedDraftHashes = ErasedDraftHashes.AddRange(redacted.Hashes),

@@ -37,6 +37,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public ImmutableArray<string> EditEventTypes { get; } = ["update.drafted", "update.edited", "update.revised"];
 
+    public EventTexts TextLocations { get; } = EventTexts.FromJsonPaths("said.tags");
+
     public int SnapshotFormatVersion => 19;
 
     public Update With(Update state, UpdateEvent change) => state.With(change);
@@ -70,6 +72,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
                 $"scheduled the update {id} for {scheduled.PublishAt.ToUniversalTime():yyyy-MM-dd'T'HH:mm:ss'Z'}",
             PublicationUnscheduled => $"cancelled the schedule of the update {id}",
             PublicationMissed missed => $"could not publish the update {id} as scheduled ({missed.Code})",
+            TextsRedacted { OfTags: not null } => $"erased tags of the update {id}",
             TextsRedacted { OfDrafts: true } => $"erased earlier drafts of the update {id}",
             TextsRedacted { Languages.IsEmpty: true, Pictures: not null } => $"erased pictures of the update {id}",
             TextsRedacted { Languages.IsEmpty: true } => $"erased replaced files of the update {id}",
@@ -103,7 +106,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         };
 
     /// <summary>
-    /// One event for each revision: the newest one that has the text. The rest are URLs of imported updates.
+    /// One event for each revision: the newest one that has the text. The rest are tags, and URLs of imported updates.
     /// </summary>
     public IEnumerable<UpdateEvent> RepeatedErasureEvents(RepeatedErasure<Update, UpdateEvent> erased)
     {
@@ -135,7 +138,19 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
                 erased.Reason.Hash,
                 erased.At
             ));
-        return comments.Length == 0 ? redactions : [.. redactions, TextsRedacted.ForComments([.. comments], erased.At)];
+        UpdateEvent[] ofComments = comments.Length == 0 ? [] : [TextsRedacted.ForComments([.. comments], erased.At)];
+        return [.. redactions, .. ofComments, .. RepeatedTagErasure(erased)];
+    }
+
+    /// <summary>The history does not say which hashes were those of tags, so the other events list them.</summary>
+    private static UpdateEvent[] RepeatedTagErasure(RepeatedErasure<Update, UpdateEvent> erased)
+    {
+        var writings = erased
+            .History.Where(it => it.After.Hashes.Tags.Contains(Update.ErasedTag))
+            .Select(it => it.After.WriteCount)
+            .Where(it => !erased.CurrentState.HasErasedTagsOf(it));
+        TagErasure tags = new([.. writings.Distinct()], Writers: [], RefusesNewTags: true);
+        return tags.Writings.IsEmpty ? [] : [TextsRedacted.ForTags(hashes: [], tags, erased.At)];
     }
 
     public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Update, UpdateEvent> applied) =>

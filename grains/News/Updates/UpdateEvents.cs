@@ -42,7 +42,7 @@ internal abstract record UpdateEvent;
 /// <summary>The content of an update, with the hashes of its texts.</summary>
 /// <param name="Texts">The hash of the text in each language.</param>
 /// <param name="Topics">Keys of the recovery topics.</param>
-/// <param name="Tags">Free tags.</param>
+/// <param name="Tags">Free tags. The event log stores them beside the event.</param>
 /// <param name="Networks">The networks in whose feeds it appears.</param>
 /// <param name="Audience">Who may read it.</param>
 /// <param name="Picture">The lead picture.</param>
@@ -259,6 +259,12 @@ internal sealed record TextsRedacted(
 
     /// <summary>The organisation that erased it in an announcement's source; null means the owner.</summary>
     public OrganisationId? ErasedBy { get; init; }
+
+    /// <summary>Null unless tags were erased, and nothing else. Readers see no redaction, as with drafts.</summary>
+    public TagErasure? OfTags { get; init; }
+
+    public static TextsRedacted ForTags(ImmutableArray<string> hashes, TagErasure tags, DateTimeOffset at) =>
+        new(0, [], hashes, "", at, OfDrafts: true) { OfTags = tags };
 
     public static TextsRedacted ForComments(ImmutableArray<string> hashes, DateTimeOffset at) =>
         new(0, [], hashes, "", at, OfAnswers: true);

@@ -8,6 +8,11 @@ namespace NetworkBackend.Updates;
 /// <summary>Looks up what an update needs to know from other grains before a decision.</summary>
 internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) : ISingleton
 {
+    private static readonly string eventsQuery = $"""
+        SELECT command, type, payload, {EventTexts.StoredTextsSql("journal")} AS texts
+        FROM journal WHERE stream = @p0 ORDER BY version
+        """;
+
     /// <summary>Looks up its owner, the invited centres and its networks.</summary>
     public async Task<UpdateContext> LoadPublisherContext(
         OrganisationId owner,
@@ -94,12 +99,7 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
     public async Task<PostHistory> LoadPostHistory(UpdateId update, CancellationToken cancellation)
     {
         var stream = $"update/u:{update}";
-        var events = await readModel.Query(
-            $"SELECT command, type, payload FROM journal WHERE stream = {stream} ORDER BY version",
-            row =>
-                (row.TextOrNull("command") ?? "", EventJson<UpdateEvent>.Read(row.Text("type"), row.Text("payload"))),
-            cancellation
-        );
+        var events = await readModel.Query(new Statement(eventsQuery, [stream]), ReadCommandAndEvent, cancellation);
         var history = PostHistory.FromEvents(events);
 
         // Deleting an only picture leaves no event in the update.
@@ -203,6 +203,12 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         ImmutableArray<OrganisationId> invited,
         CancellationToken cancellation
     ) => invited.Except(await grains.MembersAmong(invited, cancellation)).Any();
+
+    private static (string Command, UpdateEvent Change) ReadCommandAndEvent(IRow row)
+    {
+        var payload = EventTexts.PayloadWithTextsInserted(row.Text("payload"), row.TextOrNull("texts"));
+        return (row.TextOrNull("command") ?? "", EventJson<UpdateEvent>.Read(row.Text("type"), payload));
+    }
 
     /// <summary>A client may send back the list that it has read, although one of these pictures was deleted.</summary>
     private static IEnumerable<PictureId> AddedPictureIds(UpdateChange change, Update before)

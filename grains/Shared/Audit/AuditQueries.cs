@@ -12,7 +12,7 @@ internal sealed class AuditQueries(
     IReadModel readModel,
     IEventLogVerifier verification,
     IEnumerable<IConcept> concepts,
-    IErasableDetails details
+    IEnumerable<IErasableDetails> allDetails
 ) : Grain, IAuditQueries
 {
     private readonly FrozenDictionary<string, IConcept> _concepts = concepts.ToFrozenDictionary(
@@ -51,10 +51,12 @@ internal sealed class AuditQueries(
             before,
             limit + 1
         );
-        var entries = await details.AddDetailsTo(
-            await readModel.Query(query.EventPageQuery, ReadAuditEntry, cancellation),
-            cancellation
-        );
+        var entries = await readModel.Query(query.EventPageQuery, ReadAuditEntry, cancellation);
+        foreach (var details in allDetails)
+        {
+            entries = await details.AddDetailsTo(entries, cancellation);
+        }
+
         entries = await AuditVisibility.HideOthersUnpublishedTexts(GrainFactory, by, entries, cancellation);
         return entries.Length > limit
             ? new AuditPage(entries[..limit], entries[limit - 1].Position)

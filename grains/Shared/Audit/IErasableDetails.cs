@@ -2,7 +2,7 @@ using NetworkBackend.Audit;
 
 namespace NetworkBackend.Shared.Audit;
 
-/// <summary>Adds to events what is stored beside the event log, so that it can be erased.</summary>
+/// <summary>Makes events show their erasable details until these are erased, and no longer.</summary>
 internal interface IErasableDetails
 {
     /// <summary>The same events, in the same order.</summary>

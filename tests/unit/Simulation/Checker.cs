@@ -139,10 +139,9 @@ internal sealed class Checker(World world)
         var before = states[^1];
         var op = _ops[(Original(request.CommandToRemember!.Id), request.CommandToRemember.Fingerprint)];
         var decision = op.Decide(before, request.At);
-        if (
-            decision.Refusal is not null
-            || !decision.Events.Select(EventJson<UpdateEvent>.Write).SequenceEqual(events.Select(it => it.Payload))
-        )
+        var recorded = events.Select(it => EventJson<UpdateEvent>.Read(it.Type, it.Payload));
+        var payloads = recorded.Select(EventJson<UpdateEvent>.Write);
+        if (decision.Refusal is not null || !decision.Events.Select(EventJson<UpdateEvent>.Write).SequenceEqual(payloads))
         {
             Fail(
                 $"{request.CommandToRemember.Id} ({op.Name}) was recorded after v{states.Count - 1}, where it would have been decided otherwise"

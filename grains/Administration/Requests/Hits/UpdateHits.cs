@@ -228,6 +228,11 @@ internal static class UpdateHits
             return [Passages.JoinTitleAndBody(row.Title, row.Body)];
         }
 
+        if (row.Body.StartsWith(Update.StoredTagsPattern.TrimEnd('%'), StringComparison.Ordinal))
+        {
+            return Passages.ExtractFromEventTexts([row]);
+        }
+
         try
         {
             return PassagesInCaptionOrAttachments(row.Body);

@@ -12,6 +12,7 @@ internal sealed class UpdateErasurePlanner(
     UpdateHistory history,
     UpdateLookup lookup,
     OriginalErasure originals,
+    TagErasurePlanner tags,
     SimilarUpdates similar,
     TimeProvider clock
 ) : IScoped
@@ -39,13 +40,14 @@ internal sealed class UpdateErasurePlanner(
                 plan = plan.Writing(UnsavedCopies.DeleteFormsStatement(journal.Stream));
             }
 
+            var reason = StoredTextFactory.FromBody(redaction.Reason);
+            PendingErasure erasure = new(Id, before, before.With(events), reason.Hash);
+            var ofTags = await tags.Plan(erasure, redaction.Revision, cancellation);
+            plan = plan.Then(_ => ofTags);
             if (events.IsEmpty)
             {
                 return plan;
             }
-
-            var reason = StoredTextFactory.FromBody(redaction.Reason);
-            PendingErasure erasure = new(Id, before, before.With(events), reason.Hash);
 
             // Where the server erases by itself, nobody has asked to be removed from similar updates.
             var isOfCopy = before.State == UpdateState.Merged || WithdrawalReasons.IsAutomatic(redaction.Reason);
@@ -72,18 +74,20 @@ internal sealed class UpdateErasurePlanner(
             var published = await history.ListPublishedContents(cancellation);
             var plan = Erase([.. redactions.Select(it => before.MarkAsNewsIfShared(it, published))], correctionReason);
 
+            PendingErasure erasure = new(Id, before, corrected.With(plan.Events), correctionReason.Hash)
+            {
+                NewTexts = correction?.Content.TextsToStore ?? [],
+                IsFromWebsite = correction?.MirrorOrImportRevision is not null,
+            };
+            var ofTags = await tags.Plan(erasure, revision, cancellation);
+            plan = plan.Then(_ => ofTags);
+
             // A mirror may ask for an erasure with every post, also if there is nothing to erase.
-            var isFromWebsite = correction?.MirrorOrImportRevision is not null;
-            if (isFromWebsite && redactions.All(it => it.Languages.IsEmpty && it.Pictures is null))
+            if (erasure.IsFromWebsite && redactions.All(it => it.Languages.IsEmpty && it.Pictures is null))
             {
                 return plan;
             }
 
-            PendingErasure erasure = new(Id, before, corrected.With(plan.Events), correctionReason.Hash)
-            {
-                NewTexts = correction?.Content.TextsToStore ?? [],
-                IsFromWebsite = isFromWebsite,
-            };
             return await AddFollowUp(plan, erasure, redactions, cancellation);
         }
     }
@@ -143,7 +147,10 @@ internal sealed class UpdateErasurePlanner(
                 redactions = [.. attributed.Select(it => after.MarkAsNewsIfShared(it, published))];
             }
 
-            return Erase(redactions, correctionReason);
+            var plan = Erase(redactions, correctionReason);
+            PendingErasure erasure = new(Id, before, after.With(plan.Events), correctionReason.Hash);
+            var ofTags = await tags.Plan(erasure, revision: null, cancellation);
+            return plan.Then(_ => ofTags);
         }
     }
 

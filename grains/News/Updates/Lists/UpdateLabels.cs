@@ -53,15 +53,19 @@ internal static class UpdateLabels
             yield return Statement.Of($"UPDATE update_label SET dated = {after.SortDate} WHERE update_id = {id}");
         }
 
+        // Those who follow a tag must still hear of a withdrawn update whose tags are erased.
+        var keepsFormer = wasPublished || (before.Published is not null && applied.Change is TextsRedacted);
         foreach (var (kind, value) in oldLabels.Except(newLabels))
         {
             yield return Statement.Of(
                 $"DELETE FROM update_label WHERE update_id = {id} AND kind = {kind} AND value = {value}"
             );
-            if (wasPublished && IsSelectable(kind))
+            if (keepsFormer && IsSelectable(kind))
             {
+                // A free tag can be a name, and selections only ask whether there was one.
+                var formerValue = kind == LabelCriterion.Tag && SuggestedTag.IsFree(value) ? Update.ErasedTag : value;
                 yield return Statement.Of(
-                    $"INSERT INTO update_label (kind, value, dated, update_id) VALUES ({Former + kind}, {value}, {after.SortDate}, {id}) ON CONFLICT DO NOTHING"
+                    $"INSERT INTO update_label (kind, value, dated, update_id) VALUES ({Former + kind}, {formerValue}, {after.SortDate}, {id}) ON CONFLICT DO NOTHING"
                 );
             }
         }

@@ -75,7 +75,8 @@ internal sealed record FollowingState
         var keepsOriginal = withoutAdditions.Equals(before) && !originals.Except(after.Texts).Any();
 
         // A restore by an earlier release repeated a takeover as an edit that changes nothing.
-        var takesOver = !keepsOriginal || after.Equals(before);
+        var changesNothing = after.Equals(before) && !before.Tags.Contains(Update.ErasedTag);
+        var takesOver = !keepsOriginal || changesNothing;
         return this with
         {
             IsEditedByStaff = IsEditedByStaff || takesOver,

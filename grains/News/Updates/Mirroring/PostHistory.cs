@@ -176,6 +176,7 @@ internal sealed record PostHistory
         || current.PublishAt != Update.PublishAt
         || current.Redactions.Length != Update.Redactions.Length
         || current.IsLinkErased != Update.IsLinkErased
+        || current.TagErasures.Length != Update.TagErasures.Length
         || current.IsLockedAgainstMirroring != Update.IsLockedAgainstMirroring;
 
     /// <summary>The lead picture goes with the text, so the new writer replaces or removes it.</summary>
@@ -206,6 +207,7 @@ internal sealed record PostHistory
             WriterChanged changed => With(changed),
             OriginalChanged changed => this with { LatestOriginals = OriginalVersion.After(LatestOriginals, changed) },
             OriginalLinkErased erased => WithAttachmentsReplaced(erased.Attached),
+            TextsRedacted { OfTags: { } tags } => WithWritersOfTags(tags.Writers),
             ExternalIdAssigned { Alias: { } alias } => this with
             {
                 LaterExternalIdAliases = LaterExternalIdAliases.Add(alias),
@@ -244,6 +246,13 @@ internal sealed record PostHistory
             },
             _ => history,
         };
+    }
+
+    private PostHistory WithWritersOfTags(ImmutableArray<PostWriter> writers)
+    {
+        var tags = Update.Hashes.Tags.Select(it => new PostLabelOrAttachment(PostLabelOrAttachment.Tag, it));
+        var writerByTag = tags.Zip(writers, (tag, writer) => KeyValuePair.Create(tag, writer));
+        return this with { WriterByPart = WriterByPart.SetItems(writerByTag) };
     }
 
     private PostHistory WithTakenOriginal(Update written, PostWriter writer)

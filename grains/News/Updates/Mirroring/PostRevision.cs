@@ -47,7 +47,7 @@ internal sealed class PostRevision
             Topics = MergeLabels(PostLabelOrAttachment.Topic, sentChange.Topics, _storedContent.Topics),
             Tags = MergeLabels(
                 PostLabelOrAttachment.Tag,
-                sentChange.Tags,
+                sentChange.Tags?.RemoveAll(IsRefusedTag),
                 _storedContent.Tags,
                 UpdateContentLimits.TagsItems
             ),
@@ -61,6 +61,8 @@ internal sealed class PostRevision
     }
 
     private static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
+
+    private bool IsRefusedTag(string tag) => History.Update.RefusesNewTags && !_storedContent.Tags.Contains(tag);
 
     private bool IsAddedByOthers(string kind, string value) => History.AddedBy(kind, value) != _writer;
 

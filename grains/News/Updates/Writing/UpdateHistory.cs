@@ -25,7 +25,10 @@ internal sealed class UpdateHistory(
     {
         var view = await UpdateViews.Create(
             id,
-            versioned,
+            versioned with
+            {
+                State = WithoutErasedTags(versioned.State),
+            },
             by,
             journal.Stream,
             TextReaderWithRedactedEvicted(),
@@ -93,9 +96,9 @@ internal sealed class UpdateHistory(
 
         var writer = recorded.ToAuthorship();
         var redacted = RedactedLanguagesOf(state.Hashes);
-        var content = await TextReaderWithRedactedEvicted().ReadContent(journal.Stream, state.Hashes, cancellation);
+        var content = await ReadContent(WithoutErasedTags(state).Hashes, cancellation);
 
-        // Tags stay in the event log, and can have the very name that was erased.
+        // Earlier releases erased a text without the tags, which can have the same name.
         var shownContent = redacted.IsEmpty ? content : content with { Tags = [] };
         return new UpdateRevision(
             number,
@@ -295,8 +298,7 @@ internal sealed class UpdateHistory(
         {
             if (state.WriteCount == writing)
             {
-                var content = await TextReaderWithRedactedEvicted()
-                    .ReadContent(journal.Stream, state.Hashes, cancellation);
+                var content = await ReadContent(WithoutErasedTags(state).Hashes, cancellation);
                 if (content.Files.IsEmpty)
                 {
                     return content with { Files = await FilesOfErasedAttachmentList(state.Hashes, cancellation) };
@@ -417,6 +419,8 @@ internal sealed class UpdateHistory(
         );
         return texts;
     }
+
+    private Update WithoutErasedTags(Update earlier) => earlier.WithoutTagsHiddenBy(journal.LastCommit.State);
 
     private ImmutableArray<string> RedactedLanguagesOf(ContentHashes contentHashes) =>
         [.. contentHashes.Texts.Where(it => journal.LastCommit.State.IsRedacted(it.Hash)).Select(it => it.Language)];

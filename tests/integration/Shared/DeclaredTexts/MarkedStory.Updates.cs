@@ -99,6 +99,7 @@ internal sealed partial class MarkedStory
                     By(),
                     Saying(clean) with
                     {
+                        Tags = [],
                         HasNoPicture = true,
                         Byline = "",
                         Files = [],

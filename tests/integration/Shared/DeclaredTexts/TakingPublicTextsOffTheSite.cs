@@ -65,8 +65,8 @@ public class TakingPublicTextsOffTheSite
         {
             var refusal = await Record.ExceptionAsync(() => leader.EraseAllHits(word));
 
-            // Tags stay with a withdrawn update, where only staff read them.
-            var isTag = FieldOf(place).EndsWith(".tags", StringComparison.Ordinal);
+            // The tags of an activity or offering can stay where only staff read them.
+            var isTag = FieldOf(place) is "ActivityProfile.tags" or "OfferingFacts.tags";
             if (isTag ? await leader.FindsInPublic(word) : await leader.SeesInAHit(word))
             {
                 failures.Add($"{place}: not removed. {refusal?.Message}");

@@ -134,12 +134,13 @@ internal sealed class Database(Bug bug = Bug.None)
         var written = ImmutableArray.CreateBuilder<RecordedEvent>();
         foreach (var change in request.Events)
         {
+            var texts = request.Texts.FirstOrDefault(it => it.Hash == EventTexts.TextsHashOf(change.Payload));
             written.Add(
                 new(
                     ++_position,
                     stream.Count + 1,
                     change.Type,
-                    change.Payload,
+                    EventTexts.PayloadWithTextsInserted(change.Payload, texts?.Body),
                     request.By.Person?.Value,
                     request.By.Organisation?.Value,
                     "editor",

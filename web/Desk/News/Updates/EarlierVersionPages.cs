@@ -175,6 +175,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         var current = update.Content;
         var isCorrected =
             earlier.Texts.Any(old => !current.Texts.Any(text => (text.Title, text.Body) == (old.Title, old.Body)))
+            || earlier.Tags.Except(current.Tags).Any()
             || (earlier.Byline is not null && earlier.Byline != current.Byline)
             || (await LoadUndeletedPictures(request, earlier, cancellation)).Any(old =>
                 !current.Pictures.Any(picture => KeepsEarlierPictureAndCaption(picture, old))
