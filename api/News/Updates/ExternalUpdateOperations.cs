@@ -50,8 +50,8 @@ internal static class ExternalUpdateOperations
 
         `originalUrl` identifies the post among those that a source or the WordPress import has brought. Relative links
         in the texts are resolved against it. An erasure of earlier texts or pictures also erases it, and it is then not
-        stored again. An `externalId` that is such an address is erased too, unless the update still shows all its words.
-        It still works, but is listed only with `erased=true`.
+        stored again. An `externalId` that is such an address, or a part of it, is erased too. It still works, but is
+        listed only with `erased=true`.
 
         A post without `originalUrl` is [checked for identity numbers](/docs/manual/api/updates#personal-data) like
         other news. One with it is not, so send only what is public at that address.
