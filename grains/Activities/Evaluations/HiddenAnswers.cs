@@ -55,10 +55,7 @@ internal static class HiddenAnswers
         EvaluationRedacted redacted = new(hashes, Reason, Hidden: shortened);
 
         // Unsaved forms keep their words: a gap there would show that an answer had them.
-        var erasure = ErasedTexts.EraseStatement(stream, hashes) with
-        {
-            IsSideText = true,
-        };
+        var erasure = ErasedTexts.EraseStatement(stream, hashes) with { IsSideText = true };
         return Decision.Of<EvaluationEvent>(redacted).Storing(remainders.Values).Writing(erasure);
     }
 }

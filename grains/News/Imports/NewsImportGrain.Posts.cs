@@ -129,7 +129,11 @@ internal sealed partial class NewsImportGrain
     }
 
     /// <summary>Another website can have the same news in other words, so only the exported one counts.</summary>
-    private async Task<bool> AttachSourceIfExported(UpdateId update, IncomingItem item, CancellationToken cancellation) =>
+    private async Task<bool> AttachSourceIfExported(
+        UpdateId update,
+        IncomingItem item,
+        CancellationToken cancellation
+    ) =>
         await knownItems.WasExportedFromSiteOf(update, item.Link, cancellation)
         && await GrainFactory.Update(update).AttachSource(item.Source, item.Link, cancellation);
 

@@ -82,7 +82,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             ExternalIdAssigned => $"gave the update {id} the id that it has on another website",
             WriterChanged { Writer: PostWriter.Mirror } => $"let the update {id} follow the mirror of its website",
             WriterChanged => $"let the update {id} follow the WordPress import",
-            SourceAttached attached => $"found the original of the update {id} at the source {attached.Imported.Source}",
+            SourceAttached attached =>
+                $"found the original of the update {id} at the source {attached.Imported.Source}",
             FollowingChanged { IsTakenOver: true } => $"took the update {id} over from its website",
             FollowingChanged => $"let the update {id} follow its original again",
             TranslationsDiscarded => $"discarded the outdated translations of the update {id}",

@@ -67,10 +67,14 @@ internal sealed class XmlAuthorFilter(XmlReader reader, XmlWriter writer)
     /// </summary>
     private static bool IsLeftOut(string? parent, string element) =>
         (parent, element)
-            is ("people", "person")
-                or ("Properties", "property")
-                or ("meta", "user-defined" or "template")
-                or (_, "absPath");
+            is
+                ("people", "person")
+                or
+                ("Properties", "property")
+                or
+                ("meta", "user-defined" or "template")
+                or
+                (_, "absPath");
 
     private void CopyNode()
     {

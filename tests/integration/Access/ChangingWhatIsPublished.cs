@@ -78,9 +78,7 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
             )
             .IsStatus(200);
         await Announces(activity, "Sommerkurs", "21. mai");
-        await arranger
-            .Post($"{activity}/shape", ExampleItems.Shape("cancelled", "Sykdom"), IfMatch.Any)
-            .IsStatus(200);
+        await arranger.Post($"{activity}/shape", ExampleItems.Shape("cancelled", "Sykdom"), IfMatch.Any).IsStatus(200);
         await Announces(activity, "Avlyst: Sommerkurs", "Sykdom");
     }
 

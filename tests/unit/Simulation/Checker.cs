@@ -141,7 +141,10 @@ internal sealed class Checker(World world)
         var decision = op.Decide(before, request.At);
         var recorded = events.Select(it => EventJson<UpdateEvent>.Read(it.Type, it.Payload));
         var payloads = recorded.Select(EventJson<UpdateEvent>.Write);
-        if (decision.Refusal is not null || !decision.Events.Select(EventJson<UpdateEvent>.Write).SequenceEqual(payloads))
+        if (
+            decision.Refusal is not null
+            || !decision.Events.Select(EventJson<UpdateEvent>.Write).SequenceEqual(payloads)
+        )
         {
             Fail(
                 $"{request.CommandToRemember.Id} ({op.Name}) was recorded after v{states.Count - 1}, where it would have been decided otherwise"

@@ -93,7 +93,10 @@ internal sealed class ExportedPosts(IReadModel readModel, IGrainFactory grains) 
         return rows.Where(it => it.Path.StartsWith(prefix, StringComparison.Ordinal))
             .ToLookup(
                 it => it.Update,
-                it => new ExportedNumber(long.Parse(it.Path[prefix.Length..], CultureInfo.InvariantCulture), it.IsLivePost)
+                it => new ExportedNumber(
+                    long.Parse(it.Path[prefix.Length..], CultureInfo.InvariantCulture),
+                    it.IsLivePost
+                )
             );
     }
 

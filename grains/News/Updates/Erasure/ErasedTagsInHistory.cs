@@ -19,7 +19,10 @@ internal sealed class ErasedTagsInHistory(IReadModel readModel) : IErasableDetai
         CancellationToken cancellation
     )
     {
-        string[] streams = [.. events.Where(HasTags).Select(it => $"update/u:{it.Stream[Resource.Length..]}").Distinct()];
+        string[] streams =
+        [
+            .. events.Where(HasTags).Select(it => $"update/u:{it.Stream[Resource.Length..]}").Distinct(),
+        ];
         if (streams.Length == 0)
         {
             return events;
@@ -35,7 +38,11 @@ internal sealed class ErasedTagsInHistory(IReadModel readModel) : IErasableDetai
         && entry.Data.Contains("\"tags\":[\"", StringComparison.Ordinal);
 
     private static UpdateEventRow Read(IRow row) =>
-        new(row.Text("stream"), row.Long("position"), EventJson<UpdateEvent>.Read(row.Text("type"), row.Text("payload")));
+        new(
+            row.Text("stream"),
+            row.Long("position"),
+            EventJson<UpdateEvent>.Read(row.Text("type"), row.Text("payload"))
+        );
 
     private static IEnumerable<long> FindPositionsWithHiddenTags(IEnumerable<UpdateEventRow> stream)
     {

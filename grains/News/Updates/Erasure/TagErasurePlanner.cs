@@ -21,7 +21,10 @@ internal sealed class TagErasurePlanner(IJournal<Update, UpdateEvent> journal, U
         var corrector = erasure.IsFromWebsite ? PostWriter.Mirror : PostWriter.Staff;
         TagErasure tags = new(
             Writings: [.. erased.Select(it => it.Number)],
-            Writers: [.. update.Hashes.Tags.Select(it => history.WriterByPart.GetValueOrDefault(PartOf(it), corrector))],
+            Writers:
+            [
+                .. update.Hashes.Tags.Select(it => history.WriterByPart.GetValueOrDefault(PartOf(it), corrector)),
+            ],
             RefusesNewTags: erased.SelectMany(it => it.Tags).Any(IsRemovedByStaff)
         );
         ImmutableArray<string> hashes = [.. erased.Select(it => it.TagsHash).OfType<string>()];

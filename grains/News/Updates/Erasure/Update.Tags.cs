@@ -6,7 +6,11 @@ namespace NetworkBackend.Updates;
 /// <param name="Writings">Their numbers, as <see cref="Update.WriteCount"/> has them.</param>
 /// <param name="Writers">Who added each tag that the update keeps, which the erased writings no longer tell.</param>
 /// <param name="RefusesNewTags">True if staff had removed one of them, which a website could send again.</param>
-internal sealed record TagErasure(ImmutableArray<int> Writings, ImmutableArray<PostWriter> Writers, bool RefusesNewTags);
+internal sealed record TagErasure(
+    ImmutableArray<int> Writings,
+    ImmutableArray<PostWriter> Writers,
+    bool RefusesNewTags
+);
 
 /// <summary>The erasure of tags. Each writing has its tags stored beside its event, as one text.</summary>
 internal sealed partial record Update
@@ -34,5 +38,10 @@ internal sealed partial record Update
 
     /// <param name="latest">This state, or a later one.</param>
     public Update WithoutTagsHiddenBy(Update latest) =>
-        !Hashes.Tags.IsEmpty && latest.HidesTagsOf(WriteCount) ? this with { Hashes = Hashes with { Tags = [] } } : this;
+        !Hashes.Tags.IsEmpty && latest.HidesTagsOf(WriteCount)
+            ? this with
+            {
+                Hashes = Hashes with { Tags = [] },
+            }
+            : this;
 }

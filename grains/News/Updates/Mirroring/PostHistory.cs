@@ -265,7 +265,9 @@ internal sealed record PostHistory
         }
 
         var hashes = written.Hashes with { Texts = written.Following.WithoutTranslations(written.Hashes.Texts) };
-        var ownPictures = hashes.Pictures().RemoveAll(it => AddedBy(PostLabelOrAttachment.Picture, it.Id.Value) != writer);
+        var ownPictures = hashes
+            .Pictures()
+            .RemoveAll(it => AddedBy(PostLabelOrAttachment.Picture, it.Id.Value) != writer);
         OriginalVersion version = new(writer, hashes.WithPictures(ownPictures), !written.ImportOrigin?.IsWhole);
         return this with { LatestOriginals = [version] };
     }

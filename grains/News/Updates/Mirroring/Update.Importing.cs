@@ -238,7 +238,8 @@ internal sealed partial record Update
         }
 
         // A URL is often made from the title, so it can have the name that the correction removes.
-        var hasNewLink = !news.HasSameText && reported.LinkHash is not null && reported.LinkHash != ImportOrigin!.LinkHash;
+        var hasNewLink =
+            !news.HasSameText && reported.LinkHash is not null && reported.LinkHash != ImportOrigin!.LinkHash;
         if (TakesTextOf(news, reported))
         {
             var hasNewOrigin = hasNewLink || reported.Source != ImportOrigin!.Source;

@@ -30,10 +30,7 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
         var remaining = postHistory.HasStoppedFollowing ? comparison.WithoutLostParts(shown, postHistory) : shown;
 
         // The address of a removed link can have stood among the words.
-        comparison = comparison with
-        {
-            Shown = comparison.Shown with { Texts = remaining.Texts },
-        };
+        comparison = comparison with { Shown = comparison.Shown with { Texts = remaining.Texts } };
         var recording = await PlanRecording(comparison, cancellation);
         return WriteAtSource(update, shown, remaining, update.ImportOrigin).Then(_ => recording);
     }
@@ -66,7 +63,8 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
         };
         return content.Texts.IsEmpty ? null : content;
 
-        bool IsImported(string kind, string id) => postHistory.AddedBy(kind, id) is PostWriter.Source or PostWriter.Export;
+        bool IsImported(string kind, string id) =>
+            postHistory.AddedBy(kind, id) is PostWriter.Source or PostWriter.Export;
 
         static ImmutableArray<UpdateText> Trim(ImmutableArray<UpdateText> texts) =>
             [.. texts.Select(it => it with { Body = it.Body.TrimEnd() })];
@@ -118,7 +116,10 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
         return Decision.Of(update.CreateSourceEdit(hashes, origin, clock.Now())).Storing(merged.TextsToStore);
     }
 
-    private async Task<Decision<UpdateEvent>> PlanRecording(OriginalComparison comparison, CancellationToken cancellation)
+    private async Task<Decision<UpdateEvent>> PlanRecording(
+        OriginalComparison comparison,
+        CancellationToken cancellation
+    )
     {
         var update = comparison.Update;
         var current = comparison.Current;

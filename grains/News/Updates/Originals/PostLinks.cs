@@ -43,7 +43,8 @@ internal static class PostLinks
             return (link.From, link.To, text[(link.From + 1)..text.IndexOf(']', link.From)]);
         }
 
-        var isInAngleBrackets = text.ElementAtOrDefault(link.From - 1) == '<' && text.ElementAtOrDefault(link.To) == '>';
+        var isInAngleBrackets =
+            text.ElementAtOrDefault(link.From - 1) == '<' && text.ElementAtOrDefault(link.To) == '>';
         return isInAngleBrackets
             ? (link.From - 1, link.To + 1, "")
             : (link.From, link.From + link.Address.TrimEnd('\'').Length, "");

@@ -62,7 +62,9 @@ internal sealed class PublicFields(RunningGateway gateway, Client program, strin
               "tags": ["<UpdateContent.tags>"], "byline": "<UpdateContent.byline>",
               "originalUrl": "<UpdateContent.originalUrl>", "media": [{ "kind": "film", "url": "<MediaLink.url>" }],
               "pictures": [
-                { "id": "{{picture.Text("id")}}", "caption": "<UpdatePicture.caption>", "credit": "<UpdatePicture.credit>" }
+                { "id": "{{picture.Text(
+                "id"
+            )}}", "caption": "<UpdatePicture.caption>", "credit": "<UpdatePicture.credit>" }
               ]
             }
             """
@@ -77,7 +79,8 @@ internal sealed class PublicFields(RunningGateway gateway, Client program, strin
         const string Items = """
             { "items": [{ "text": "<WrittenRecommendation.text>", "name": "<WrittenRecommendation.name>" }] }
             """;
-        const string Answer = """{ "answer": "will-do", "text": "<RecommendationAnswer.text>", "again": "2099-11-01" }""";
+        const string Answer =
+            """{ "answer": "will-do", "text": "<RecommendationAnswer.text>", "again": "2099-11-01" }""";
         await Send(program, "PUT", path, Items, isNew);
         await Send(program, "PUT", $"{path}/1/answer", Answer);
         await Send(program, "POST", $"{path}/1/seen", """{ "text": "<CommandText.observation>" }""");

@@ -137,7 +137,8 @@ public class ErasingWhatOthersWrote(AgeingSessions gateway) : IAsyncLifetime
         leader.Shows("Skriv både fornavn og etternavn");
     }
 
-    private static Command ByLeaderOf(string centre) => new(TestCaller.Leader(new(centre)), Guid.NewGuid().ToString(), "");
+    private static Command ByLeaderOf(string centre) =>
+        new(TestCaller.Leader(new(centre)), Guid.NewGuid().ToString(), "");
 
     private async Task<Visitor> Search(string words)
     {

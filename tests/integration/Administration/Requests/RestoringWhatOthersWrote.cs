@@ -40,7 +40,9 @@ public class RestoringWhatOthersWrote
             var continued = namingForm with { Number = "3" };
             await Keep(silo.Grains, continued, $"Takk til {Name}", new ContinuedText(namingForm.Number, 1));
             await silo.Grains.UnsavedTexts.DeleteText(leader, Sagatun, continued, null, EndOfText.Discarded, default);
-            Assert.Null(await silo.Grains.Activity(Course).RedactWordsInRegistration(Ask(), registration, [Name], default));
+            Assert.Null(
+                await silo.Grains.Activity(Course).RedactWordsInRegistration(Ask(), registration, [Name], default)
+            );
             Assert.Null(await silo.Grains.Requests(Sagatun).EraseNameInHiddenAnswers(Ask(), Name, default));
             await AssertNameIsGone(silo);
             await silo.Get<ErasureLog>().WriteMissingEntries(default);
@@ -71,7 +73,9 @@ public class RestoringWhatOthersWrote
         {
             Answers = new("Glutenfritt", null, $"{Name} kjører"),
         };
-        var entered = await grains.Activity(Course).RegisterByName(Ask(), SeatRequest() with { Details = details }, default);
+        var entered = await grains
+            .Activity(Course)
+            .RegisterByName(Ask(), SeatRequest() with { Details = details }, default);
         await Keep(grains, namingForm, $"Takk til {Name}");
         await Keep(grains, otherForm, "Uten navn");
 

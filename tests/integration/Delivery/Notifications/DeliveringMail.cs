@@ -231,15 +231,7 @@ public class DeliveringMail
             Unanswered.Keep,
             "Lokalet er opptatt"
         );
-        ScheduleChange cancelled = new(
-            ActivityShape.Cancelled,
-            null,
-            null,
-            null,
-            null,
-            Unanswered.Keep,
-            "Marit er syk"
-        )
+        ScheduleChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk")
         {
             ReasonIsPublic = true,
         };

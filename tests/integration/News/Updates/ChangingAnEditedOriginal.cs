@@ -136,7 +136,10 @@ public sealed class ChangingAnEditedOriginal(RunningGateway gateway) : NewsFromS
     public async Task a_link_that_the_original_loses_leaves_without_hiding_the_post(string way, bool erases)
     {
         await Post(way, "Det var fnit. Se <a href=\"https://example.org/album\">bildene</a> her.");
-        var path = await Edit("Det var fint. Se [bildene](https://example.org/album) [her](https://example.org/).", erases);
+        var path = await Edit(
+            "Det var fint. Se [bildene](https://example.org/album) [her](https://example.org/).",
+            erases
+        );
 
         await Post(way, "Det var fnit. Se bildene her.");
 
@@ -156,7 +159,17 @@ public sealed class ChangingAnEditedOriginal(RunningGateway gateway) : NewsFromS
         );
         string[] files = [file.Text("id")];
         string[] tags = [_name];
-        await Editor.Put(address, new { texts = Texts("Det var fnit."), files, tags }).IsStatus(201);
+        await Editor
+            .Put(
+                address,
+                new
+                {
+                    texts = Texts("Det var fnit."),
+                    files,
+                    tags,
+                }
+            )
+            .IsStatus(201);
         var path = await Edit("Det var fint.");
         await Editor.Patch(path, new { tags = tags.Append("tur") }, IfMatch.Any).IsStatus(200);
 

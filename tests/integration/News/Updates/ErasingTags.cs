@@ -80,7 +80,10 @@ public sealed class ErasingTags(RunningGateway gateway) : IAsyncLifetime
     }
 
     private Task<Reply> Mirror(params string[] tags) =>
-        _leader.Put($"/v1/external-updates/{_centre}/17", new { texts = ExampleItems.InBokmal("Tur", "Vi gikk."), tags });
+        _leader.Put(
+            $"/v1/external-updates/{_centre}/17",
+            new { texts = ExampleItems.InBokmal("Tur", "Vi gikk."), tags }
+        );
 
     private async Task AssertNameIsNowhere(string path)
     {

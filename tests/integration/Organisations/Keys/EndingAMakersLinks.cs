@@ -135,7 +135,15 @@ public class EndingAMakersLinks(RunningGateway gateway) : IAsyncLifetime
     public async Task a_link_that_an_earlier_release_stored_ends_too()
     {
         OrganisationId centre = new(_centre);
-        KeyRequest request = new("Lenke", centre, Role.Editor, new PersonId(_colleague), [], null, KeyPurpose.SignInLink);
+        KeyRequest request = new(
+            "Lenke",
+            centre,
+            Role.Editor,
+            new PersonId(_colleague),
+            [],
+            null,
+            KeyPurpose.SignInLink
+        );
         var command = By(TestCaller.Leader(centre, new PersonId(_maker)));
 
         // This stores the request as it is.
@@ -181,7 +189,8 @@ public class EndingAMakersLinks(RunningGateway gateway) : IAsyncLifetime
         return issued.Text("key");
     }
 
-    private Task Revoke(Client key) => Grains.ApiKey(KeyId.In(key.Key!)!.Value).Revoke(By(Caller.System), default).Succeeds();
+    private Task Revoke(Client key) =>
+        Grains.ApiKey(KeyId.In(key.Key!)!.Value).Revoke(By(Caller.System), default).Succeeds();
 
     private async Task<bool> Works(string link)
     {

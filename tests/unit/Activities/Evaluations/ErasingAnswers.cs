@@ -138,7 +138,10 @@ public class ErasingAnswers
     private static Decision<EvaluationEvent> RemoveName(Evaluation evaluation, params string[] hashesWithName)
     {
         var remainder = StoredTextFactory.FromBody("[…] var der.");
-        var remainders = hashesWithName.ToImmutableDictionary(it => it, it => remainder with { Hash = $"left of {it}" });
+        var remainders = hashesWithName.ToImmutableDictionary(
+            it => it,
+            it => remainder with { Hash = $"left of {it}" }
+        );
         return HiddenAnswers.Redact(evaluation, organiser, remainders, "evaluation/a:act-1");
     }
 }

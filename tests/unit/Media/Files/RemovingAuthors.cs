@@ -16,30 +16,82 @@ public class RemovingAuthors
     private const string Properties = "<root><creator>Torunn</creator></root>";
 
     [Theory]
-    [InlineData("docProps/core.xml", "<creator>Torunn</creator><title>Min vei</title>", "<creator></creator><title>Min vei</title>")]
-    [InlineData("docProps/core.xml", "<lastModifiedBy><![CDATA[Torunn]]></lastModifiedBy>", "<lastModifiedBy></lastModifiedBy>")]
-    [InlineData("package/services/metadata/core-properties/1.psmdcp", "<creator>Torunn</creator>", "<creator></creator>")]
-    [InlineData("docProps/app.xml", "<Manager>Torunn</Manager> <Pages>2</Pages>", "<Manager></Manager> <Pages>2</Pages>")]
-    [InlineData("docProps/custom.xml", "<Properties><property><lpwstr>Torunn</lpwstr></property></Properties>", "<Properties></Properties>")]
-    [InlineData("customXml/item1.xml", "<UserInfo><DisplayName>Torunn</DisplayName></UserInfo>", "<UserInfo><DisplayName></DisplayName></UserInfo>")]
-    [InlineData("word/comments.xml", "<comment id='1' author='Torunn' initials='TV'/>", "<comment id='1' author='' initials=''/>")]
-    [InlineData("word/footnotes.xml", "<ins author='Torunn'><t>Torunn: Hei</t></ins>", "<ins author=''><t>Torunn: Hei</t></ins>")]
-    [InlineData("word/people.xml", "<people><person author='Torunn'/><person author='Ola'/></people>", "<people></people>")]
+    [InlineData(
+        "docProps/core.xml",
+        "<creator>Torunn</creator><title>Min vei</title>",
+        "<creator></creator><title>Min vei</title>"
+    )]
+    [InlineData(
+        "docProps/core.xml",
+        "<lastModifiedBy><![CDATA[Torunn]]></lastModifiedBy>",
+        "<lastModifiedBy></lastModifiedBy>"
+    )]
+    [InlineData(
+        "package/services/metadata/core-properties/1.psmdcp",
+        "<creator>Torunn</creator>",
+        "<creator></creator>"
+    )]
+    [InlineData(
+        "docProps/app.xml",
+        "<Manager>Torunn</Manager> <Pages>2</Pages>",
+        "<Manager></Manager> <Pages>2</Pages>"
+    )]
+    [InlineData(
+        "docProps/custom.xml",
+        "<Properties><property><lpwstr>Torunn</lpwstr></property></Properties>",
+        "<Properties></Properties>"
+    )]
+    [InlineData(
+        "customXml/item1.xml",
+        "<UserInfo><DisplayName>Torunn</DisplayName></UserInfo>",
+        "<UserInfo><DisplayName></DisplayName></UserInfo>"
+    )]
+    [InlineData(
+        "word/comments.xml",
+        "<comment id='1' author='Torunn' initials='TV'/>",
+        "<comment id='1' author='' initials=''/>"
+    )]
+    [InlineData(
+        "word/footnotes.xml",
+        "<ins author='Torunn'><t>Torunn: Hei</t></ins>",
+        "<ins author=''><t>Torunn: Hei</t></ins>"
+    )]
+    [InlineData(
+        "word/people.xml",
+        "<people><person author='Torunn'/><person author='Ola'/></people>",
+        "<people></people>"
+    )]
     [InlineData(
         "word/_rels/settings.xml.rels",
         @"<Relationship Target='file:///C:\Users\torunn\Brev.dotx' Type='a/attachedTemplate'/><Relationship Target='a/b'/>",
         "<Relationship Target='Brev.dotx' Type='a/attachedTemplate'/><Relationship Target='a/b'/>"
     )]
-    [InlineData("ppt/commentAuthors.xml", "<cmAuthor id='0' name='Torunn' initials='TV'/>", "<cmAuthor id='0' name='' initials=''/>")]
-    [InlineData("ppt/authors.xml", "<author name='Torunn' userId='torunn@senteret.example'/>", "<author name='' userId=''/>")]
-    [InlineData("ppt/changesInfos/changesInfo1.xml", "<chgData name='Torunn' userId='tv'/>", "<chgData name='' userId=''/>")]
+    [InlineData(
+        "ppt/commentAuthors.xml",
+        "<cmAuthor id='0' name='Torunn' initials='TV'/>",
+        "<cmAuthor id='0' name='' initials=''/>"
+    )]
+    [InlineData(
+        "ppt/authors.xml",
+        "<author name='Torunn' userId='torunn@senteret.example'/>",
+        "<author name='' userId=''/>"
+    )]
+    [InlineData(
+        "ppt/changesInfos/changesInfo1.xml",
+        "<chgData name='Torunn' userId='tv'/>",
+        "<chgData name='' userId=''/>"
+    )]
     [InlineData(
         "xl/comments1.xml",
         "<author>Torunn</author><author>tc={1}</author><t>Torunn:</t><t>Spør Torunn</t>",
         "<author></author><author>tc={1}</author><t></t><t>Spør Torunn</t>"
     )]
     [InlineData("xl/persons/person.xml", "<person id='1' displayName='Torunn'/>", "<person id='1' displayName=''/>")]
-    [InlineData("xl/workbook.xml", "<absPath url='/home/torunn'/><fileSharing userName='Torunn'/>", "<fileSharing userName=''/>")]
+    [InlineData(
+        "xl/workbook.xml",
+        "<absPath url='/home/torunn'/><fileSharing userName='Torunn'/>",
+        "<fileSharing userName=''/>"
+    )]
     [InlineData("xl/pivotCache/pivotCacheDefinition1.xml", "<cache refreshedBy='Torunn'/>", "<cache refreshedBy=''/>")]
     [InlineData(
         "meta.xml",
@@ -104,11 +156,18 @@ public class RemovingAuthors
     public void an_open_document_still_begins_with_its_uncompressed_type()
     {
         const string MediaType = "application/vnd.oasis.opendocument.text";
-        var file = ZipUncompressed(("mimetype", Encoding.UTF8.GetBytes(MediaType)), ("meta.xml", Encoding.UTF8.GetBytes(Properties)));
+        var file = ZipUncompressed(
+            ("mimetype", Encoding.UTF8.GetBytes(MediaType)),
+            ("meta.xml", Encoding.UTF8.GetBytes(Properties))
+        );
 
         var cleaned = Clean(file);
 
-        Assert.StartsWith($"mimetype{MediaType}PK\u0003\u0004", Encoding.Latin1.GetString(cleaned)[30..], StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"mimetype{MediaType}PK\u0003\u0004",
+            Encoding.Latin1.GetString(cleaned)[30..],
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("Torunn", Papers.Unzip(cleaned), StringComparison.Ordinal);
     }
 

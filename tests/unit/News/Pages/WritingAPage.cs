@@ -106,9 +106,8 @@ public class WritingAPage
     {
         var decision = new PageRemovals().DecideRepeatedRemoval(written, new("removed"), new("page/g:styret", now));
 
-        var erasure = Assert.Single(
-            decision.Statements,
-            it => it.Sql.StartsWith("DELETE FROM page_slug", StringComparison.Ordinal)
+        var erasure = Assert.Single(decision.Statements, it =>
+            it.Sql.StartsWith("DELETE FROM page_slug", StringComparison.Ordinal)
         );
         Assert.Equal("styret", Assert.Single(erasure.Values));
     }

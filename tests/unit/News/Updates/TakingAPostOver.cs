@@ -8,7 +8,14 @@ namespace NetworkBackend.Tests.Updates;
 /// <summary>Which changes end a post's following, and what its source may change.</summary>
 public class TakingAPostOver
 {
-    private static readonly ImportedNews post = new(Kbt, new("src-a"), Content.Texts[0], Link: null, Noon, IsHeld: false);
+    private static readonly ImportedNews post = new(
+        Kbt,
+        new("src-a"),
+        Content.Texts[0],
+        Link: null,
+        Noon,
+        IsHeld: false
+    );
     private static readonly ImportedNews corrected = post with { Text = new("nb", "Åpen dag", "Velkomne!") };
     private static readonly UpdateContent shown = PostWords.ContentOf(Content.Texts);
     private static readonly Update imported = Import(Update.None, PostWords.ContentOf([]), post);
@@ -17,12 +24,16 @@ public class TakingAPostOver
     private static readonly Update takenOver = Edit(imported, it => it with { Attached = "byline" });
 
     [Theory]
-    [InlineData("tag", false), InlineData("topic", false), InlineData("network", false), InlineData("translation", false)]
+    [
+        InlineData("tag", false),
+        InlineData("topic", false),
+        InlineData("network", false),
+        InlineData("translation", false)
+    ]
     [InlineData("text", true), InlineData("language", true), InlineData("picture", true), InlineData("byline", true)]
     public void only_a_change_of_what_the_website_gave_takes_the_post_over(string part, bool takesOver)
     {
-        var edited = Edit(imported, it =>
-            part switch
+        var edited = Edit(imported, it => part switch
             {
                 "tag" => it with { Tags = ["tur"] },
                 "topic" => it with { Topics = ["hope"] },
@@ -32,8 +43,7 @@ public class TakingAPostOver
                 "language" => it with { Texts = [translation] },
                 "picture" => it with { Picture = new("pic-a") },
                 _ => it with { Attached = "byline" },
-            }
-        );
+            });
 
         Assert.Equal(takesOver, edited.IsTakenOver);
     }
@@ -64,7 +74,12 @@ public class TakingAPostOver
         Assert.Equal(UpdateState.Published, Import(hidden, shown, corrected).State);
     }
 
-    [Theory, InlineData(false, true, "update.follows_original"), InlineData(true, true, "yes"), InlineData(false, false, "so")]
+    [
+        Theory,
+        InlineData(false, true, "update.follows_original"),
+        InlineData(true, true, "yes"),
+        InlineData(false, false, "so")
+    ]
     public void only_the_desk_must_ask_for_the_takeover(bool isAskedFor, bool isAtDesk, string outcome)
     {
         var edit = imported.CreateContentEvent(takenOver.Hashes, Noon);

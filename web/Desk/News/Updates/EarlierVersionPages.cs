@@ -231,6 +231,10 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         var current = (await grains.Update(id).Get(request.By, cancellation)).Value;
         var earlier = (await grains.Update(id).GetRevision(request.By, number, cancellation)).Value;
         var texts = TextsToPublish.FromFormTexts([.. TextsOf(current?.Content)], TextsOf(earlier?.Content));
-        return texts with { AsksAboutPersonNames = current?.Source is not null, ReportedActivity = current?.Source?.Activity };
+        return texts with
+        {
+            AsksAboutPersonNames = current?.Source is not null,
+            ReportedActivity = current?.Source?.Activity,
+        };
     }
 }

@@ -11,7 +11,15 @@ internal sealed class FollowAgainPages(IGrainFactory grains) : IDeskSection
     public const string VersionField = "sett-versjon";
 
     public ImmutableArray<DeskPage> Pages =>
-        [new("followItemAgain", "POST", UpdateLinks.Route.FollowAgain, Role.Editor, WithRouteItemOrRedirect<UpdateId>(Follow))];
+        [
+            new(
+                "followItemAgain",
+                "POST",
+                UpdateLinks.Route.FollowAgain,
+                Role.Editor,
+                WithRouteItemOrRedirect<UpdateId>(Follow)
+            ),
+        ];
 
     private async Task<DeskResponse> Follow(DeskRequest request, UpdateId id, CancellationToken cancellation)
     {

@@ -145,7 +145,11 @@ public sealed class FollowingExportedPosts(RunningGateway gateway) : NewsFromWor
         post.Save($"{WithName}<p>Deltakere</p>");
         await Poll();
 
-        Assert.DoesNotContain("Deltakere.pdf", (await ReadUpdate("Min vei")).Json.GetRawText(), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "Deltakere.pdf",
+            (await ReadUpdate("Min vei")).Json.GetRawText(),
+            StringComparison.Ordinal
+        );
         Assert.NotEqual(200, (await Gateway.Public.Get(url)).Status);
     }
 
@@ -193,7 +197,10 @@ public sealed class FollowingExportedPosts(RunningGateway gateway) : NewsFromWor
         {
             FollowingExportedPosts tests = new(own);
             await tests.InitializeAsync();
-            await tests.an_unedited_post_takes_its_correction_and_keeps_its_tag(isApiClosed: false, givesSummaries: false);
+            await tests.an_unedited_post_takes_its_correction_and_keeps_its_tag(
+                isApiClosed: false,
+                givesSummaries: false
+            );
             await tests.DisposeAsync();
         });
 
