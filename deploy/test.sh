@@ -20,7 +20,7 @@ bash deploy/test.sh [--rest | --long | --soak | --packages] [--resume | --only N
   --rest      the linter, the format, the type checks and the other short tests. bash .ci/run runs both
   --long      what those leave out: slower scenarios, faults, clusters, every release's data, random tests with new
               seeds, the other database, three other days, and the audit of dependencies
-  --soak      the same with about six times as many repetitions, and the slower scenarios on the other days too
+  --soak      the same with many more repetitions, and the slower scenarios on the other days too
   --packages  the packages, Debian, proxies, WebKit and the benchmarks
   --resume    goes on after an interruption. After a failure or a change, all parts run
   --only      builds what has changed, without the linter, and runs one class, method or folder of tests, with its
@@ -103,7 +103,7 @@ run_rest() {
 }
 
 run_long() {
-  local activities
+  local activities others='FullyQualifiedName!~Tests.Cluster.&FullyQualifiedName!~Tests.Faults.&FullyQualifiedName!~Tests.Releases.'
   begin_installing "${programs_of_long[@]}"
   build without NetworkBackend.sln
   timed 'machine code' compile_to_machine_code
@@ -119,7 +119,10 @@ run_long() {
   activities=$(filter_for integration/Activities)
   run_tests 'integration of activities' integration "$long_forms&$activities" "$many_threads"
   run_tests 'other integration' integration "$long_forms&$(negate "$activities")" "$many_threads"
-  run_tests 'other system' system "$long_forms&FullyQualifiedName!~Tests.Cluster.&FullyQualifiedName!~Tests.Faults." "$few_threads"
+  # The releases' data is read one release at a time, so that part begins together with the others.
+  start_tests releases system "$long_forms&FullyQualifiedName~Tests.Releases."
+  start_tests 'other system' system "$long_forms&$others" "xUnit.MaxParallelThreads=$(nproc)"
+  finish_tests
   run_on_postgres
   run_on 'at Christmas' 2026-12-24T15:00:00Z
   run_on 'while the clocks go back' 2026-10-25T00:58:00Z

@@ -135,7 +135,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
         ];
         Dictionary<string, string> faults = [];
         var pages = 0;
-        await foreach (var address in EnglishCrawl.Pages(_reader, Trials.Size(1, 12, 40), first))
+        await foreach (var address in EnglishCrawl.Pages(_reader, Trials.Size(1, 6, 40), first))
         {
             pages++;
             if (

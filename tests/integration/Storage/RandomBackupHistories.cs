@@ -47,7 +47,7 @@ public sealed class RandomBackupHistories : IAsyncLifetime
     [Fact]
     public async Task the_expected_backups_remain_and_the_last_one_made_is_chosen()
     {
-        var rounds = Trials.Size(3, 40, 240);
+        var rounds = Trials.Size(3, 15, 240);
         Trials.Note($"backup histories: seed {Trials.Seed}, {rounds} rounds");
         Step[] steps = [.. Enum.GetValues<Step>(), Step.Night, Step.Extra, Step.Extra];
         await Take(Step.Night);

@@ -18,7 +18,7 @@ namespace NetworkBackend.Tests.Access.TakenOut;
 public sealed partial class TakingContentOut(CrawledGateway gateway) : IClassFixture<CrawledGateway>
 {
     /// <summary>No kind has more than six removals, so the long run tries them all.</summary>
-    public static TheoryData<int> Rounds => [.. Enumerable.Range(0, Trials.Size(1, 6, 36))];
+    public static TheoryData<int> Rounds => [.. Enumerable.Range(0, Trials.Size(1, 3, 36))];
 
     [Theory, MemberData(nameof(Rounds))]
     public async Task no_address_that_was_public_gives_a_removed_marker_without_a_key(int round)

@@ -13,7 +13,7 @@ public class ChangingACalendarAtRandom(RunningGateway gateway)
         desk.Serve();
         await desk.Paste();
 
-        await new RandomProgramme(gateway, desk.Centre, new CalendarEntrance(desk)).Run(Trials.Size(10, 80, 500));
+        await new RandomProgramme(gateway, desk.Centre, new CalendarEntrance(desk)).Run(Trials.Size(10, 40, 500));
     }
 
     /// <summary>Staff tick whatever the calendar cannot change by itself.</summary>

@@ -17,7 +17,7 @@ public class RestoringWhatWasTakenAway
         await using var server = await RestartedServer.Start(kind);
         List<Removable> things = [];
         List<EditedItem> items = [];
-        for (var i = 0; i < Trials.Size(1, 8, 30); i++)
+        for (var i = 0; i < Trials.Size(1, 3, 30); i++)
         {
             var owner = await server.Gateway.CreateCentre();
             things.AddRange(

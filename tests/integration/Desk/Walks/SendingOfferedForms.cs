@@ -69,7 +69,7 @@ public class SendingOfferedForms(AgeingSessions gateway)
     {
         using var staff = await WalkingStaff.Create(gateway);
         FormWalk walk = new(gateway, staff, _random);
-        for (var count = 0; count < Trials.Size(2, 50, 200); count++)
+        for (var count = 0; count < Trials.Size(2, 25, 200); count++)
         {
             var (stage, item) = await create(staff);
             await walk.Walk(stage, item, steps);

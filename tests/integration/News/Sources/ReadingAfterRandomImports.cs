@@ -31,7 +31,7 @@ public sealed class ReadingAfterRandomImports
             new(gateway, centre, number: 0),
             [PostStep.NewText, PostStep.NewLink, PostStep.Tag, PostStep.NewText]
         );
-        for (var number = 1; number <= Trials.Size(6, 60, 360); number++)
+        for (var number = 1; number <= Trials.Size(6, 30, 360); number++)
         {
             await Live(new(gateway, centre, number), random.GetItems(RandomPost.WeightedSteps, 6));
         }

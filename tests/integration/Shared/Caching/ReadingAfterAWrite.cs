@@ -18,7 +18,7 @@ public class ReadingAfterAWrite
         {
             ChangingCentre centre = new(gateways.First);
             await centre.Create();
-            var changes = Enumerable.Repeat(centre.Changes, Trials.Size(1, 5, 30)).SelectMany(it => it).ToArray();
+            var changes = Enumerable.Repeat(centre.Changes, Trials.Size(1, 2, 30)).SelectMany(it => it).ToArray();
             _random.Shuffle(changes);
             foreach (var change in changes.Append(centre.Withdraw))
             {

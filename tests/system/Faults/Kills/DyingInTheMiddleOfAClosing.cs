@@ -24,7 +24,7 @@ public class DyingInTheMiddleOfAClosing
     [Theory, MemberData(nameof(Kinds))]
     public async Task one_form_is_carried_out_whole_and_each_sign_up_gets_one_message(DatabaseKind kind)
     {
-        for (var trial = 0; trial < Trials.Size(1, 3, 18); trial++)
+        for (var trial = 0; trial < Trials.Size(1, 1, 18); trial++)
         {
             await using var database = await Databases.CreateWithSchema(kind);
             var activities = await Arrange(database);

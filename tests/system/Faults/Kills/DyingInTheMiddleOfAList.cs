@@ -12,17 +12,8 @@ public class DyingInTheMiddleOfAList
 {
     private const int Entries = 64;
 
-    public static TheoryData<string, DatabaseKind> Places()
-    {
-        TheoryData<string, DatabaseKind> places = [];
-        foreach (var kind in Databases.OfThisRun)
-        {
-            places.Add("before-commit:kill:4", kind);
-            places.Add("after-commit:kill:3", kind);
-        }
-
-        return places;
-    }
+    public static TheoryData<string, DatabaseKind> Places() =>
+        FailurePoints.OnDatabasesInTurn("before-commit:kill:4", "after-commit:kill:3");
 
     [Theory, MemberData(nameof(Places))]
     public async Task a_member_sync_interrupted_by_a_kill_is_completed_by_a_retry(string place, DatabaseKind kind)

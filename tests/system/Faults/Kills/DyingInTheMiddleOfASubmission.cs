@@ -15,30 +15,15 @@ public class DyingInTheMiddleOfASubmission
 {
     private static readonly object sent = new { channel = "regjeringen.no", format = "html" };
 
-    /// <summary>Each place on one database, and in the long run on both.</summary>
-    public static TheoryData<string, DatabaseKind> Places()
-    {
-        TheoryData<string, DatabaseKind> places = [];
-        foreach (
-            var place in new[]
-            {
-                "before-transaction",
-                "in-transaction",
-                "before-commit",
-                "after-commit",
-                "before-tell",
-                "after-tell",
-            }
-        )
-        {
-            foreach (var kind in Databases.OfThisRun)
-            {
-                places.Add(place, kind);
-            }
-        }
-
-        return places;
-    }
+    public static TheoryData<string, DatabaseKind> Places() =>
+        FailurePoints.OnDatabasesInTurn(
+            "before-transaction",
+            "in-transaction",
+            "before-commit",
+            "after-commit",
+            "before-tell",
+            "after-tell"
+        );
 
     [Theory, MemberData(nameof(Places))]
     public async Task a_submission_interrupted_by_a_kill_is_atomic_and_a_retry_submits_once(

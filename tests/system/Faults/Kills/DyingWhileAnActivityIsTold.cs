@@ -14,20 +14,8 @@ public class DyingWhileAnActivityIsTold
 {
     private static readonly string[] feeds = ["joint", "all", "centres/kbt", "centres/varres"];
 
-    /// <summary>Each place on each database.</summary>
-    public static TheoryData<string, DatabaseKind> Places()
-    {
-        TheoryData<string, DatabaseKind> places = [];
-        foreach (var place in new[] { "before-tell", "after-tell" })
-        {
-            foreach (var kind in Databases.OfThisRun)
-            {
-                places.Add(place, kind);
-            }
-        }
-
-        return places;
-    }
+    public static TheoryData<string, DatabaseKind> Places() =>
+        FailurePoints.OnDatabasesInTurn("before-tell", "after-tell");
 
     [Theory, MemberData(nameof(Places))]
     public async Task an_activity_announcement_reaches_each_feed_once_and_up_to_date_after_a_kill(

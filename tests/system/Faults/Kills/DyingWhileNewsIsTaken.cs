@@ -17,29 +17,11 @@ public class DyingWhileNewsIsTaken
 {
     private static readonly string[] loopback = ["--sources-allow-loopback"];
 
-    /// <summary>Each place on one database, and in the long run on both.</summary>
-    public static TheoryData<string, int, DatabaseKind> Places()
-    {
-        TheoryData<string, int, DatabaseKind> places = [];
-        foreach (
-            var (place, visit) in new[] { ("before-import", 1), ("before-import", 2), ("before-poll-recorded", 1) }
-        )
-        {
-            foreach (var kind in Databases.OfThisRun)
-            {
-                places.Add(place, visit, kind);
-            }
-        }
-
-        return places;
-    }
+    public static TheoryData<string, DatabaseKind> Places() =>
+        FailurePoints.OnDatabasesInTurn("before-import:kill:1", "before-import:kill:2", "before-poll-recorded:kill:1");
 
     [Theory, MemberData(nameof(Places))]
-    public async Task a_source_poll_interrupted_by_a_kill_imports_each_item_once(
-        string place,
-        int visit,
-        DatabaseKind kind
-    )
+    public async Task a_source_poll_interrupted_by_a_kill_imports_each_item_once(string place, DatabaseKind kind)
     {
         await using var elsewhere = ScriptedServer.Start();
         await using var database = await Databases.CreateWithSchema(kind);
@@ -54,7 +36,7 @@ public class DyingWhileNewsIsTaken
         await using (
             var dying = await Server.StartOn(
                 database,
-                new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill:{visit}" },
+                new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = place },
                 loopback
             )
         )

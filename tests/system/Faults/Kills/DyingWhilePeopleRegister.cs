@@ -12,21 +12,8 @@ namespace NetworkBackend.Tests.Faults.Kills;
 [Trait("Size", "long")]
 public class DyingWhilePeopleRegister
 {
-    private static readonly string[] places = ["before-transaction", "in-transaction", "before-commit", "after-commit"];
-
-    public static TheoryData<string, DatabaseKind> Places()
-    {
-        TheoryData<string, DatabaseKind> all = [];
-        foreach (var place in places)
-        {
-            foreach (var kind in Databases.OfThisRun)
-            {
-                all.Add(place, kind);
-            }
-        }
-
-        return all;
-    }
+    public static TheoryData<string, DatabaseKind> Places() =>
+        FailurePoints.OnDatabasesInTurn("before-transaction", "in-transaction", "before-commit", "after-commit");
 
     [Theory, MemberData(nameof(Places))]
     public async Task a_registration_interrupted_by_a_kill_is_atomic_and_a_retry_registers_once(

@@ -14,20 +14,8 @@ public class DyingWhileSubscribersAreTold
 {
     private static readonly string[] loopback = ["--sources-allow-loopback"];
 
-    /// <summary>Each place on one database, and in the long run on both.</summary>
-    public static TheoryData<string, DatabaseKind> Places()
-    {
-        TheoryData<string, DatabaseKind> places = [];
-        foreach (var place in new[] { "before-subscription-recorded", "before-delivery-recorded" })
-        {
-            foreach (var kind in Databases.OfThisRun)
-            {
-                places.Add(place, kind);
-            }
-        }
-
-        return places;
-    }
+    public static TheoryData<string, DatabaseKind> Places() =>
+        FailurePoints.OnDatabasesInTurn("before-subscription-recorded", "before-delivery-recorded");
 
     [Theory, MemberData(nameof(Places))]
     public async Task websub_subscribers_are_still_notified_after_a_kill_during_delivery(

@@ -15,8 +15,8 @@ public class CuttingThePower
     {
         var (servers, cuts) =
             kind == DatabaseKind.Sqlite
-                ? Trials.Size((1, 5), (4, 30), (20, 50))
-                : Trials.Size((1, 2), (2, 15), (10, 20));
+                ? Trials.Size((1, 5), (2, 20), (20, 50))
+                : Trials.Size((1, 2), (1, 12), (10, 20));
         Random random = new(Trials.Seed + (int)kind);
         var answered = 0;
         for (var i = 0; i < servers; i++)

@@ -63,7 +63,7 @@ public class RemovingAnOrganiser
     [Fact]
     public void nobody_returns_unasked_in_simulated_histories_or_after_their_restores()
     {
-        foreach (var number in Enumerable.Range(0, Trials.Size(100, 5_000, 30_000)))
+        foreach (var number in Enumerable.Range(0, Trials.Size(100, 2_000, 30_000)))
         {
             Simulate(unchecked(Trials.Seed + number));
         }

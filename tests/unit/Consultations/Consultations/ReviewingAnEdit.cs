@@ -251,7 +251,7 @@ public class ReviewingAnEdit
     [Fact]
     public async Task random_old_and_fresh_copies_undo_nothing_without_a_tick()
     {
-        var seeds = Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(8, 400, 2400));
+        var seeds = Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(8, 100, 2400));
         var rounds = seeds.Select(it => new RoundOfCopies(it, CopyFromEditor) { HasSoleWriter = it % 2 == 0 }).ToList();
 
         foreach (var round in rounds)

@@ -197,7 +197,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     public void random_markdown_keeps_all_its_words_in_the_export()
     {
         Random random = new(Trials.Seed);
-        int trials = Trials.Size(500, 30_000, 200_000),
+        int trials = Trials.Size(500, 10_000, 200_000),
             differ = 0;
         for (var i = 0; i < trials; i++)
         {

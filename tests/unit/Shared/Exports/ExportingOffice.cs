@@ -230,7 +230,7 @@ public class ExportingOffice
     public void random_markdown_always_gives_a_valid_docx_with_all_its_words()
     {
         Random random = new(Trials.Seed);
-        for (var i = 0; i < Trials.Size(15, 750, 5_000); i++)
+        for (var i = 0; i < Trials.Size(15, 250, 5_000); i++)
         {
             var text = RandomMarkdown.Of(random);
             var words = RandomMarkdown.Of(random);

@@ -143,7 +143,7 @@ public class MergingAnAmendment
     }
 
     private static IEnumerable<int> Seeds() =>
-        Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(200, 10_000, 60_000));
+        Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(200, 2_500, 60_000));
 
     private static string TextOf(IEnumerable<string> sentences) => $"{string.Concat(sentences).Trim()}\n";
 

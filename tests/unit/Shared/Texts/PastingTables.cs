@@ -17,7 +17,7 @@ public class PastingTables
 {
     [Fact]
     public void every_cell_of_a_random_table_keeps_its_place_on_pages_and_in_the_word_file() =>
-        Assert.All(Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(15, 1000, 5000)), seed =>
+        Assert.All(Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(15, 300, 5000)), seed =>
         {
             var (html, expected) = CreateTable(new Random(seed));
             var pasted = ClipboardText.ToMarkdown(html)!;

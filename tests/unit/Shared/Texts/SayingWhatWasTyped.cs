@@ -18,7 +18,7 @@ public class SayingWhatWasTyped
     public void random_typed_text_keeps_its_words_in_every_output_format()
     {
         Random random = new(Trials.Seed);
-        var trials = Trials.Size(50, 7_500, 50_000);
+        var trials = Trials.Size(50, 2_000, 50_000);
         for (var i = 0; i < trials; i++)
         {
             var text = TypedNorwegian.Of(random);

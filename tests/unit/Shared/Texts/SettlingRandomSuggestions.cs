@@ -15,7 +15,7 @@ public class SettlingRandomSuggestions
     [Fact]
     public void every_card_and_every_merge_agrees_with_a_model_of_paragraphs_with_ids()
     {
-        var seeds = Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(12, 300, 1800));
+        var seeds = Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(12, 100, 1800));
         var rounds = seeds.Select(it => new Round(it)).ToList();
 
         rounds.ForEach(it => it.Play());

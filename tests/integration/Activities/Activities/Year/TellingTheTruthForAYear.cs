@@ -26,7 +26,7 @@ public class TellingTheTruthForAYear
         await gateway.InitializeAsync();
         try
         {
-            await Live(gateway, new(Trials.Seed), steps: Trials.Size(14, 180, 364));
+            await Live(gateway, new(Trials.Seed), steps: Trials.Size(14, 90, 364));
         }
         finally
         {

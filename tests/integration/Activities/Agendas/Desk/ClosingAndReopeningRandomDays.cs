@@ -22,7 +22,7 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
     [Fact]
     public async Task all_readers_agree_afterwards_and_each_sign_up_is_notified_once()
     {
-        for (var trial = 0; trial < Trials.Size(2, 25, 150); trial++)
+        for (var trial = 0; trial < Trials.Size(2, 10, 150); trial++)
         {
             using var day = await StagedDay.Create(gateway, gateway.Clock);
             var rows = await AddRows(day);

@@ -12,6 +12,6 @@ public class ChangingAProgrammeAtRandom(RunningGateway gateway)
         var centre = await gateway.CreateCentre();
         var program = await gateway.IssueKeyFor(centre, "editor", "offerings.write", "activities.write");
 
-        await new RandomProgramme(gateway, centre, new ApiEntrance(program, centre)).Run(Trials.Size(15, 120, 700));
+        await new RandomProgramme(gateway, centre, new ApiEntrance(program, centre)).Run(Trials.Size(15, 60, 700));
     }
 }

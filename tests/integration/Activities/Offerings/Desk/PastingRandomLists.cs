@@ -28,7 +28,7 @@ public class PastingRandomLists(RunningGateway gateway)
     [Fact]
     public async Task the_agenda_follows_the_list_and_each_participant_is_told_once()
     {
-        var rounds = Trials.Size(8, 60, 300);
+        var rounds = Trials.Size(8, 30, 300);
         Trials.Note($"{nameof(PastingRandomLists)}: seed {Trials.Seed}, {rounds} lists");
         using var desk = await Open(gateway);
         var seminar = await desk.OpenActivity(

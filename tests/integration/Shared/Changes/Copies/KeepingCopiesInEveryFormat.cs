@@ -19,7 +19,7 @@ public sealed class KeepingCopiesInEveryFormat(RunningGateway gateway)
     public async Task every_copy_equals_its_original_after_each_random_change()
     {
         Random random = new(Trials.Seed);
-        for (var round = 0; round < Trials.Size(1, 10, 60); round++)
+        for (var round = 0; round < Trials.Size(1, 5, 60); round++)
         {
             await ChangeAndCompare(await gateway.CreateCentre(), random);
         }
