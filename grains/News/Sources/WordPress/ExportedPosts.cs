@@ -1,5 +1,4 @@
 using System.Globalization;
-using NetworkBackend.Imports;
 using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
