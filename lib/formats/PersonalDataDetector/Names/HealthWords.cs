@@ -49,10 +49,10 @@ internal static partial class HealthWords
             | \bangst | (?<=\p{L}{3})(?<!f)angst(?:en)?\b            # not sangstund, fangst
             | (?:\b|\p{L}{3})(?<!p)(?:syk|sjuk)[et]?\b               # not sykkel, psyke
             | (?:\b|alders|senil)demen(?:s|te?\b)                    # not sidemenn, dementi
-            | (?:(?<!s)|doms|krigs|lings|greps|v[ao]lds)traume       # not straumen
+            | (?:(?<!s)|doms|krigs|ings|greps|sjons|v[ao]lds)traume  # not straumen
             | (?:\b|arbeids)ufør(?!lig|t\b)                          # not buføring
             | \b(?:hypo)?mani(?:\b|sk|ker)                           # not germanisk
-            | \bedru(?!el) | \bavrus(?!t)                            # not nedrustning, avruste
+            | \bedru | \bavrus(?!t)                                  # not nedrustning, avruste
             | (?<!n)autis | (?<!g)liding | (?<!u)avhengig            # not nautisk, paragliding, uavhengig
             | \bhiv(?:\b|positiv|smitt)
             | (?-i:\b(?:LAR|ME|MS)\b)                                # not lar, me
@@ -65,7 +65,8 @@ internal static partial class HealthWords
     [GeneratedRegex(
         """
               \brus(?![hklst])                                       # not rusletur, ruskevær, Rustad
-            | \brus(?:histori|helse|konsulent|klinikk|liv|tj?enest|test|tiltak)
+            | \brus(?:histori|helse|karriere|klinikk|kon[st]|koordin|kultur|lege|liv)
+            | \brus(?:situasjon|skad|sprekk|stoff|sug|team|terap|tj?enest|test|til[st]|trang)
             | \btvang | \bisoler | (?<!ho)vedtak                     # not Østvang, etterisolere, hovedtaket
             | \bskjerm(?:e[st]\b|a\b|ing)                            # not storskjerm, skjermbilde
             """,

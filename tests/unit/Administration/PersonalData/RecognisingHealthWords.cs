@@ -11,6 +11,8 @@ public class RecognisingHealthWords
     [InlineData("edru"), InlineData("avrusning"), InlineData("barndomstraumer"), InlineData("langtidssyk")]
     [InlineData("sykemeldt"), InlineData("uføretrygdet"), InlineData("HIV-positiv"), InlineData("LAR-bruker")]
     [InlineData("rusfri"), InlineData("ruskonsulent"), InlineData("tvangsvedtak"), InlineData("skjermet")]
+    [InlineData("edruelighet"), InlineData("rusteamet"), InlineData("ruskontrakt"), InlineData("russug")]
+    [InlineData("rusterapeuten"), InlineData("ruslegen"), InlineData("tilknytningstraume")]
     public void a_word_and_its_compounds_are_about_health(string word) => Assert.True(IsHealthRelated(word));
 
     [Theory]
