@@ -47,12 +47,15 @@ internal static class PublicReasons
         ImmutableArray<WeeklyException> omitted
     )
     {
-        var earlier = stored.FirstOrDefault(it => HaveSameDays(it, sent));
-        var isStored = earlier is null ? omitted.Any(it => it.Reason == sent.Reason) : earlier.Reason == sent.Reason;
-        var reason = MayPublish(sent.Reason, sent.ReasonIsPublic, isStored) ? sent.Reason : General;
+        var isShownAlready = stored.Any(it => it.Reason == sent.Reason && ShareADay(it, sent));
+        var isMoved = omitted.Any(it => it.Reason == sent.Reason) && !stored.Any(it => HaveSameDays(it, sent));
+        var reason = MayPublish(sent.Reason, sent.ReasonIsPublic, isShownAlready || isMoved) ? sent.Reason : General;
         return sent with { Reason = reason, ReasonIsPublic = null };
     }
 
     private static bool HaveSameDays(WeeklyException one, WeeklyException other) =>
         one.Date == other.Date && one.Last == other.Last;
+
+    private static bool ShareADay(WeeklyException one, WeeklyException other) =>
+        one.Date <= other.Last && other.Date <= one.Last;
 }

@@ -35,6 +35,15 @@ public class ChoosingPublicReasons
         Assert.Equal(Stored, Assert.Single(PublicReasons.Choose(sent, week)).Reason);
     }
 
+    [Theory, InlineData(3, 3, Stored), InlineData(1, 9, Stored), InlineData(6, 9, General)]
+    public void an_added_exception_keeps_the_reason_that_one_of_its_days_has(int first, int last, string expected)
+    {
+        var holiday = WeeklyTimes.None.With(Closed(1, Stored) with { Until = new DateOnly(2027, 3, 5) });
+        var sent = Closed(first, Stored) with { Until = new DateOnly(2027, 3, last) };
+
+        Assert.Equal(expected, PublicReasons.Choose(sent, holiday).Reason);
+    }
+
     [Fact]
     public void a_repeated_list_does_not_publish_the_same_words_on_another_day()
     {
