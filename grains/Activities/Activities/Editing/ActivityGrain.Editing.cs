@@ -48,7 +48,8 @@ internal sealed partial class ActivityGrain : IActivityEditing
         CancellationToken cancellation
     )
     {
-        var isEarlierReason = request.IsSentBack && request.Reason == await LoadReasonText(Committed, cancellation);
+        var mayKeepReason = request is { IsSentBack: true, ReasonIsPublic: not false };
+        var isEarlierReason = mayKeepReason && request.Reason == await LoadReasonText(Committed, cancellation);
         var reason = isEarlierReason ? "" : await ChooseReason(request.Reason, request.ReasonIsPublic, cancellation);
         var prepared = await PrepareEdit(command, basedOn, request.Change, reason, cancellation);
         if (!prepared.Succeeded)

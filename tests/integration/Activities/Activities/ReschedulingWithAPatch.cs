@@ -143,6 +143,27 @@ public class ReschedulingWithAPatch(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task a_reason_that_is_sent_back_as_not_public_does_not_silently_stay()
+    {
+        await Open(6);
+        var move = new
+        {
+            starts = At(7, 18),
+            reason = Reason,
+            reasonIsPublic = true,
+        };
+        var moved = await Patch(move).IsStatus(200);
+        var body = JsonNode.Parse(moved.Body)!;
+        body["reasonIsPublic"] = false;
+
+        await gateway.Operator.Write("PATCH", _path, body).IsProblem(422, "activity.reason_without_change");
+        body["format"] = "digital";
+        var changed = await gateway.Operator.Write("PATCH", _path, body).IsStatus(200);
+
+        Assert.Equal("Ta kontakt hvis du lurer på noe.", changed.Text("reason"));
+    }
+
+    [Fact]
     public async Task a_cancelled_activity_stays_cancelled_and_keeps_its_reason()
     {
         await Open(6);
