@@ -54,14 +54,6 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
     public Task<Section> ScanForSaving(ConsultationId id, Section section, string text, ReplacedFindings replaced) =>
         Task.Run(() => section with { Findings = replaced.Compare(Scan(id, section.Number, section.Title, text)) });
 
-    /// <summary>The findings in the text of a centre's verdict.</summary>
-    public Task<ImmutableArray<KnownFinding>> ScanForSaving(
-        ConsultationId id,
-        OrganisationId centre,
-        string words,
-        ReplacedFindings replaced
-    ) => Task.Run(() => replaced.Compare(Scan(id, centre, words)));
-
     /// <summary>
     /// The findings in a section. Positions count from the start of its title, which is followed by an empty line.
     /// </summary>

@@ -103,7 +103,7 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
         var earlierHash = Committed.Response.FindVerdictOf(centre)?.TextHash;
         var isUnchanged = earlierHash is not null && await texts.ReadText(earlierHash, cancellation) == text.Body;
         var replaced = await ScanCurrentStatement(centre, cancellation);
-        var found = await findings.ScanForSaving(Id, centre, text.Body, replaced);
+        var found = replaced.Compare(await findings.ScanInBackground(Id, centre, text.Body));
         return isUnchanged
             ? new(text.Body, earlierHash!, found, NewText: null)
             : new(text.Body, text.Hash, found, ConsultationSearch.WithTerms(text));
