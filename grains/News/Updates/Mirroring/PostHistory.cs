@@ -145,6 +145,9 @@ internal sealed record PostHistory
     public PostWriter AddedBy(string kind, string value) =>
         WriterByPart.GetValueOrDefault(new PostLabelOrAttachment(kind, value));
 
+    /// <summary>True for a film or sound that the update had before its present writer came.</summary>
+    public bool IsInherited(MediaLink link) => InheritedMediaLinkHashes.Contains(PostRevision.HashOf(link));
+
     /// <inheritdoc cref="SourceAttached.Pictures"/>
     public ImmutableArray<PictureId> ExportedPicturesShownOrDeclined()
     {

@@ -60,7 +60,15 @@ internal sealed class PostRevision
         };
     }
 
-    private static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
+    /// <summary>Adds the films and sound that the update has from an earlier writer.</summary>
+    public ImmutableArray<MediaLink> MergeMedia(ImmutableArray<MediaLink> sentLinks)
+    {
+        var keptLinks = _storedContent.Media.Where(History.IsInherited);
+        var further = keptLinks.ExceptBy(sentLinks.Select(it => it.Url), it => it.Url);
+        return [.. sentLinks, .. further.Take(MediaLink.Most - sentLinks.Length)];
+    }
+
+    public static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
 
     private bool IsRefusedTag(string tag) => History.Update.RefusesNewTags && !_storedContent.Tags.Contains(tag);
 
@@ -115,12 +123,5 @@ internal sealed class PostRevision
 
         var further = keptPictures.ExceptBy(sentPictures.Select(it => it.Id), it => it.Id);
         return [.. sentPictures, .. further.Take(UpdatePicture.Most - sentPictures.Length)];
-    }
-
-    private ImmutableArray<MediaLink> MergeMedia(ImmutableArray<MediaLink> sentLinks)
-    {
-        var keptLinks = _storedContent.Media.Where(it => History.InheritedMediaLinkHashes.Contains(HashOf(it)));
-        var further = keptLinks.ExceptBy(sentLinks.Select(it => it.Url), it => it.Url);
-        return [.. sentLinks, .. further.Take(MediaLink.Most - sentLinks.Length)];
     }
 }

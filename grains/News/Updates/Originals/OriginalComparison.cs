@@ -67,8 +67,11 @@ internal sealed record OriginalComparison(
             Texts = [.. stored.Texts.Select(it => it with { Body = PostLinks.Unlink(it.Body, lostLinks) })],
             Tags = stored.Tags.RemoveAll(it => IsOwn(PostLabelOrAttachment.Tag, it) && !current.Tags.Contains(it)),
             Files = stored.Files.RemoveAll(it => IsLost(it) && !current.Files.Any(sent => sent.Id == it.Id)),
-            Media = stored.Media.RemoveAll(it => lostMedia.Contains(it.Url)),
+            Media = stored.Media.RemoveAll(it => lostMedia.Contains(it.Url) && CanReport(it)),
         };
+
+        // A mirror or an export never had what a source brought before it.
+        bool CanReport(MediaLink link) => Current.Writer == PostWriter.Source || !history.IsInherited(link);
 
         bool IsOwn(string kind, string value) => history.AddedBy(kind, value) == Current.Writer;
 

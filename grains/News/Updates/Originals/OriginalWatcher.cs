@@ -59,7 +59,7 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
         {
             Texts = hasSameTexts ? shown.Texts : Trim(original.Texts),
             Files = await lookup.FindFiles(update.Owner, [.. files.Select(it => it.Id)], cancellation),
-            Media = original.Media,
+            Media = new PostRevision(postHistory, shown, version.Writer).MergeMedia(original.Media),
         };
         return content.Texts.IsEmpty ? null : content;
 

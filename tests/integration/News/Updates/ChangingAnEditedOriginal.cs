@@ -181,6 +181,23 @@ public sealed class ChangingAnEditedOriginal(RunningGateway gateway) : NewsFromS
     }
 
     [Fact]
+    public async Task the_sound_of_a_source_outlasts_a_mirror_that_never_sent_it()
+    {
+        const string Sound = """<enclosure url="https://lyd.example/1.mp3" length="1200" type="audio/mpeg"/>""";
+        var item = Named($"https://example.org/{Slug}", Slug, "Tur", "Det var fnit.");
+        Serve(Feed(item.Replace("</item>", $"{Sound}</item>", StringComparison.Ordinal)));
+        await Poll();
+        await Post("mirror", "Det var fnit.");
+        var path = await Edit("Det var fint.");
+
+        await Post("mirror", "Det var fnit. Takk til alle.");
+        await Editor.Post($"{path}/follow", null, IfMatch.Any).IsStatus(200);
+
+        var shown = await Gateway.Public.Get(path).IsStatus(200);
+        Assert.Single(shown.Json.GetProperty("media").EnumerateArray());
+    }
+
+    [Fact]
     public async Task staff_see_both_and_show_the_post_again_at_the_desk()
     {
         await Post("source", $"{WithName} Det var fnit.");
