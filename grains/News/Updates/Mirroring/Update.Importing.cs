@@ -261,7 +261,7 @@ internal sealed partial record Update
 
     private bool TakesTextOf(ImportedNews news, ImportedFrom reported)
     {
-        var isChanged = reported.Said != ImportOrigin!.Said && !news.HasSameText;
+        var isChanged = !Hashes.Texts.Contains(reported.Said) && !news.HasSameText;
         var unmarkedHash = StoredTextFactory.Hash(news.Text.Title, ExcerptMark.RemoveFrom(news.Text.Body));
         var wasErased = IsRedacted(reported.Said.Hash) || IsRedacted(unmarkedHash);
         return State != UpdateState.Deleted && isChanged && !IsTakenOver && !wasErased;

@@ -157,6 +157,15 @@ public class TakingAPostOver
     }
 
     [Fact]
+    public void a_post_that_follows_again_takes_a_text_that_its_source_had_before_the_takeover()
+    {
+        var edited = Edit(imported, it => it with { Texts = [new("nb", "corrected in both places")] });
+        var following = edited.After(edited.FollowAgain(Editor(Kbt)));
+
+        Assert.Equal(imported.Hashes.Texts[0], Import(following, shown, post).Hashes.Texts[0]);
+    }
+
+    [Fact]
     public void a_restore_repeats_the_takeover()
     {
         UpdateRemovals removals = new();
