@@ -40,7 +40,8 @@ internal static class PostLinks
     {
         if (link.From < link.AddressFrom)
         {
-            return (link.From, link.To, text[(link.From + 1)..text.IndexOf(']', link.From)]);
+            var isImage = text.ElementAtOrDefault(link.From - 1) == '!';
+            return (isImage ? link.From - 1 : link.From, link.To, text[(link.From + 1)..text.IndexOf(']', link.From)]);
         }
 
         var isInAngleBrackets =

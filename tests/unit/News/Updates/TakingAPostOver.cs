@@ -180,6 +180,7 @@ public class TakingAPostOver
     [InlineData("Se [bildene](https://a.example/album) her.", "Se bildene her.")]
     [InlineData("Se https://a.example/album, og kom.", "Se , og kom.")]
     [InlineData("Se <https://a.example/album>", "Se ")]
+    [InlineData("Se ![turen](https://a.example/album)", "Se turen")]
     [InlineData("[https://a.example/album](https://a.example/album)", "")]
     [InlineData("<a href='https://a.example/album'>Se</a>", "<a href=''>Se</a>")]
     [InlineData("[Neste](https://a.example/album/2)", "[Neste](https://a.example/album/2)")]
