@@ -93,6 +93,19 @@ public sealed class ErasingAPagesAddress(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
+    public async Task the_desk_does_not_show_the_id_of_an_erased_slug()
+    {
+        var (centre, slug) = (await gateway.CreateCentre(), gateway.UniqueName("historie"));
+        var id = (await gateway.Operator.Put($"/v1/pages/{slug}", story, isNew).IsStatus(201)).Text("id");
+        await gateway.Operator.Delete($"/v1/pages/{slug}").IsStatus(204);
+        using var editor = await Visitor.SignInAt(gateway, centre);
+
+        await editor.Open($"/desk/{centre}/sider/{slug}");
+
+        Assert.DoesNotContain(id, editor.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task an_imported_page_that_turns_private_leaves_no_word_of_its_address()
     {
         var centre = await gateway.CreateCentre();

@@ -87,13 +87,18 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         var isNamed = PageId.TryFrom(name, out var id) && !isNew;
         if (isNamed)
         {
-            // The form's address is stored with unsaved texts, so it must not have the slug.
             id = await grains.PageQueries.GetId(id, cancellation);
-            name = id.Value;
         }
 
-        var words = request.Context.Words;
         var page = isNamed ? (await grains.Page(id).GetIncludingHidden(request.By, cancellation)).Value : null;
+        if (isNamed && page is null && id.Value != name)
+        {
+            return null; // the form would show the id, and so confirm a guess at an erased slug
+        }
+
+        // The form's address is stored with unsaved texts, so it must not have the slug.
+        name = isNamed ? id.Value : name;
+        var words = request.Context.Words;
         var isHidden = page is { IsHidden: true };
         var onlyLanguage = isNamed ? StaticPages.FixedLanguageOf(id) : null;
         var language = words.IsEnglish && onlyLanguage is not null ? "nb" : words.Language; // the Sámi and easy-read pages have no English text
