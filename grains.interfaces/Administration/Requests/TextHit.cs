@@ -84,6 +84,9 @@ public enum TextHitKind
 
     /// <summary>A text that the caller has typed and not saved. The item is the path of its page.</summary>
     Unsaved,
+
+    /// <summary>The address of a static page, which stays when the page is corrected.</summary>
+    PageAddress,
 }
 
 /// <summary>A text that contains the name, e-mail address or telephone number that was searched for.</summary>

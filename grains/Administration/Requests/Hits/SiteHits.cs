@@ -65,6 +65,34 @@ internal static class SiteHits
         }
     }
 
+    public static async IAsyncEnumerable<TextHit> FindInPageAddresses(TextSearch search)
+    {
+        var mayEditAll = await search.Grains.PageQueries.CanEditAll(search.By, search.Cancellation);
+        var addresses = await search.Query(
+            $"""
+            SELECT DISTINCT p.page_id AS id, p.centre AS centre, COALESCE(s.slug, p.page_id) AS slug
+            FROM page_text p LEFT JOIN page_slug s ON s.page_id = p.page_id
+            WHERE {mayEditAll} OR p.centre = {search.Organisation.Value}
+            """,
+            row => (Id: new PageId(row.Text("id")), Words: ReadChosenPartOfSlug(row))
+        );
+        foreach (var (id, words) in addresses.Where(it => search.Term.OccursIn(it.Words)))
+        {
+            var page = (await search.Grains.Page(id).GetIncludingHidden(search.By, search.Cancellation)).Value;
+            if (page is null || PageId.Fixed.Contains(id))
+            {
+                continue;
+            }
+
+            var title = page.Texts.FirstOrDefault()?.Title ?? "";
+            Passages passages = new([words]) { PublicTexts = page.IsHidden ? [] : [words] };
+            foreach (var hit in search.HitsIn(new(TextHitKind.PageAddress, id.Value, title, Excerpts: []), passages))
+            {
+                yield return hit;
+            }
+        }
+    }
+
     /// <summary>Every centre edits the one list.</summary>
     public static async IAsyncEnumerable<TextHit> FindInHelpTexts(TextSearch search)
     {
@@ -81,5 +109,13 @@ internal static class SiteHits
         {
             yield return hit;
         }
+    }
+
+    /// <summary>Without the centre's id, or "Berg" would find every page of a centre in Bergen.</summary>
+    private static string ReadChosenPartOfSlug(IRow row)
+    {
+        var slug = row.Text("slug");
+        var prefix = row.TextOrNull("centre") is { } centre ? PageId.PrefixOf(new OrganisationId(centre)) : "";
+        return slug.StartsWith(prefix, StringComparison.Ordinal) ? slug[prefix.Length..] : slug;
     }
 }

@@ -25,6 +25,7 @@ internal sealed class TextFinder(IGrainFactory grains, IReadModel readModel) : I
         JointTextHits.FindInJointTexts,
         SiteHits.FindInOfferings,
         SiteHits.FindInPages,
+        SiteHits.FindInPageAddresses,
         SiteHits.FindInHelpTexts,
         OrganisationHits.FindInCentreProfile,
         OrganisationHits.FindInMemberProfile,

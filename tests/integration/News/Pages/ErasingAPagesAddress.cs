@@ -106,6 +106,20 @@ public sealed class ErasingAPagesAddress(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
+    public async Task the_search_for_a_person_finds_a_name_that_only_the_address_has()
+    {
+        var centre = await gateway.CreateCentre();
+        await Import(centre, "gunda-myrvangs-historie", "publish");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
+
+        await leader.Open($"/desk/{centre}/innsyn");
+        await leader.Press("Søk", ("sok", "Gunda Myrvang"));
+
+        var hit = Assert.Single(leader.Page.QuerySelectorAll("#tekster li"));
+        Assert.Contains("Adressen til en side", hit.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task an_imported_page_that_turns_private_leaves_no_word_of_its_address()
     {
         var centre = await gateway.CreateCentre();

@@ -42,7 +42,7 @@ internal static class TextHitPaths
                 TextHitKind.RemovedUpdate => links.Update(new(hit.Item)).RemovedPage,
                 TextHitKind.Recommendation => links.Update(new(hit.Item)).Recommendations,
                 TextHitKind.Picture => links.ErasePicture(new(hit.Item)),
-                TextHitKind.Page or TextHitKind.PageFile => links.SitePage(new(hit.Item)),
+                TextHitKind.Page or TextHitKind.PageFile or TextHitKind.PageAddress => links.SitePage(new(hit.Item)),
                 TextHitKind.Proceedings => NotesOrMinutesPath(links.Activity(new(hit.Item)), hit.ProceedingsPart),
                 TextHitKind.EvaluationAnswer => links.Activity(new(hit.Item)).Evaluation,
                 TextHitKind.JointText when hit.JointTextPart is { Kind: TextPartKind.Description } => links

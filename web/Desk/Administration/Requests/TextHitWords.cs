@@ -42,6 +42,7 @@ internal static class TextHitWords
             TextHitKind.Picture => words["Beskrivelse av et bilde", "Skildring av eit bilete", "Photo description"],
             TextHitKind.UpdateFile => words["Fil i en sak", "Fil i ei sak", "File attached to an update"],
             TextHitKind.PageFile => words["Fil på en side", "Fil på ei side", "File attached to a page"],
+            TextHitKind.PageAddress => words["Adressen til en side", "Adressa til ei side", "Address of a page"],
             TextHitKind.Page => words["Side", "Side", "Page"],
             TextHitKind.Activity => words["Aktivitet", "Aktivitet", "Activity"],
             TextHitKind.ActivityMessage => words[
@@ -88,6 +89,10 @@ internal static class TextHitWords
                 "Knappen sletter hele teksten. Vil du beholde resten, åpner du teksten og fjerner navnet.",
                 "Knappen slettar heile teksten. Vil du ta vare på resten, opnar du teksten og fjernar namnet.",
                 "The button erases the whole text. To keep the rest, open the text and remove the name."],
+            { Kind: TextHitKind.PageAddress } => words[
+                "Adressen kan ikke endres. Slett siden, og skriv en ny.",
+                "Adressa kan ikkje endrast. Slett sida, og skriv ei ny.",
+                "The address cannot be changed. Erase the page and write a new one."],
             { Kind: TextHitKind.OpeningHours } => words[
                 $"Gjelder det en bestemt dag, finner du den nederst, under «{words.OtherDays}».",
                 $"Gjeld det ein bestemt dag, finn du han nedst, under «{words.OtherDays}».",
