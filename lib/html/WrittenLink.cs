@@ -36,7 +36,8 @@ internal sealed partial record WrittenLink(int From, int To, int AddressFrom, st
 
     [GeneratedRegex(
         $$"""
-            \[[^\[\]]{0,500}\]\((?:<(?<address>[^<>\n]+)>|(?<address>(?>[^\s()<>\[]+|\([^\s()]*\))+))\)
+            \[[^\[\]]{0,500}\]\((?:<(?<address>[^<>\n]+)>|(?<address>(?>[^\s()<>\[]+|\([^\s()]*\))+))
+            (?:\x20+(?:"(?:[^"\\\n]|\\.){0,500}"|'(?:[^'\\\n]|\\.){0,500}'))?\)
             |(?<address>{{Scheme}}[^\s<>"]*[^\s<>".,;:!?)\]])
             """,
         RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace

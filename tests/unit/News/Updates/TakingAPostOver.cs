@@ -179,6 +179,8 @@ public class TakingAPostOver
     [Theory]
     [InlineData("Se [bildene](https://a.example/album) her.", "Se bildene her.")]
     [InlineData("Se https://a.example/album, og kom.", "Se , og kom.")]
+    [InlineData("Se [bildene](https://a.example/album \"Tur (2024)\") her.", "Se bildene her.")]
+    [InlineData("Se ![turen](<https://a.example/album> 'Toppen')", "Se turen")]
     [InlineData("Se <https://a.example/album>", "Se ")]
     [InlineData("Se ![turen](https://a.example/album)", "Se turen")]
     [InlineData("[https://a.example/album](https://a.example/album)", "")]
