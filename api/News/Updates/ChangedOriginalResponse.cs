@@ -4,8 +4,8 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Updates;
 
-/// <summary>What the website has now of an update that is hidden until the two are compared.</summary>
-/// <param name="Number">Send it as <c>comparedOriginal</c> to show the update again.</param>
+/// <summary>What the website has now of an update that must be compared with it.</summary>
+/// <param name="Number">Send it as <c>comparedOriginal</c> to end the comparison.</param>
 /// <param name="Texts">Empty if a restore has lost them.</param>
 /// <param name="Pictures">Left out for a source, whose pictures leave the update by themselves.</param>
 /// <param name="Byline">Who wrote it.</param>

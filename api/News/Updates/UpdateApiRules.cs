@@ -284,10 +284,11 @@ internal static class UpdateApiRules
             translation moves to `waitingTranslations` when the original's text changes, and makes the task
             `update.translation_outdated`. Send a text in its language, or `discardTranslations`.
 
-            **Hidden updates.** An update that does not take its original's changes is hidden when the original loses
+            **Hidden updates.** An update that is taken over is hidden when the original loses
             words or a photo that it still shows. It is then `withdrawn`, and its owner gets `changedOriginal` and the
             task `update.original_changed`. A `PATCH` corrects it. With `comparedOriginal`, it also returns at the same
-            address. To keep it away for good, withdraw it.
+            address. To keep it away for good, withdraw it. An update that nobody took over gets the same field and
+            task, but is not hidden, if its website sends only an excerpt or a draft that loses something.
             """
         );
 

@@ -139,7 +139,7 @@ internal sealed record UpdateResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? OriginalDate { get; init; }
 
-    /// <summary>Its original, while it is hidden until the two are compared. Only for its owner.</summary>
+    /// <summary>Its original, until the two are compared. Only for its owner.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ChangedOriginalResponse? ChangedOriginal { get; init; }
 

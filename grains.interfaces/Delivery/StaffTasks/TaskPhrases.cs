@@ -341,9 +341,9 @@ public sealed class TaskPhrases(string language)
             "Ei importert sak ventar. Publiser henne, eller slett henne",
             "Publish or delete an imported update"],
         TaskTypes.OriginalChanged => this[
-            "En sak er skjult. Sammenlign den med originalen",
-            "Ei sak er skjult. Samanlikn henne med originalen",
-            "Compare a hidden update with its original"],
+            "En sak har noe som mangler i originalen. Sammenlign de to",
+            "Ei sak har noko som manglar i originalen. Samanlikn dei to",
+            "Compare an update with its changed original"],
         TaskTypes.TranslationOutdated => this[
             "En sak er endret på nettsiden deres. Rett oversettelsen",
             "Ei sak er endra på nettsida dykkar. Rett omsetjinga",

@@ -343,7 +343,7 @@ public static class TaskTypes
     /// <summary>Publish or delete an imported item.</summary>
     public const string HeldItem = "source.item_held";
 
-    /// <summary>Compare a hidden update with its original, which has lost words or a photo.</summary>
+    /// <summary>Compare an update with its original, which has lost words or a photo.</summary>
     public const string OriginalChanged = "update.original_changed";
 
     /// <summary>Correct or discard a translation that is not shown, because its original has changed.</summary>

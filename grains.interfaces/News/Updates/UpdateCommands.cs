@@ -179,8 +179,8 @@ public sealed partial record UpdateChange(
     public bool HasNoOriginalDate { get; init; }
 
     /// <summary>
-    /// The <see cref="ChangedOriginal.Number"/> of the original that staff have compared a hidden update with. It is
-    /// then shown again. With null it stays hidden.
+    /// The <see cref="ChangedOriginal.Number"/> of the original that staff have compared the update with. That ends
+    /// their task, and a hidden update is shown again.
     /// </summary>
     [Id(18)]
     public int? ComparedOriginal { get; init; }

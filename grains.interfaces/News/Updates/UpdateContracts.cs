@@ -139,7 +139,7 @@ public sealed partial record UpdateView(
     public bool MayHaveErasedWords { get; init; }
 
     /// <summary>
-    /// Its original, while it is hidden until staff have compared the two. Only for its owner. Null in lists.
+    /// Its original, until staff have compared the two. Only for its owner. Null in lists.
     /// </summary>
     [Id(70)]
     public ChangedOriginal? ChangedOriginal { get; init; }

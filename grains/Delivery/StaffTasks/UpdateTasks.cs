@@ -51,11 +51,12 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
     private async Task<IEnumerable<StaffTask>> ReviewTasks(OrganisationId centre, CancellationToken cancellation)
     {
         var hidden = await toReview.ListByLabel(UpdatesToReview.HiddenLabel, centre, cancellation);
+        var shown = await toReview.ListByLabel(UpdatesToReview.ShownDespiteLossLabel, centre, cancellation);
         var translated = await toReview.ListByLabel(UpdatesToReview.OutdatedTranslationLabel, centre, cancellation);
         var withSimilar = await toReview.ListWithSimilar(centre, cancellation);
         return
         [
-            .. hidden.Select(it => new StaffTask(TaskTypes.OriginalChanged, it.Title, Update: it.Id)),
+            .. hidden.Concat(shown).Select(it => new StaffTask(TaskTypes.OriginalChanged, it.Title, Update: it.Id)),
             .. translated.Select(it => new StaffTask(TaskTypes.TranslationOutdated, it.Title, Update: it.Id)),
             .. withSimilar.Select(id => new StaffTask(TaskTypes.SimilarUpdates, Title: "", Update: id)),
         ];

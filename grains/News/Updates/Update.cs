@@ -270,6 +270,7 @@ internal sealed partial record Update
             SourceAttached attached => WithImportOrigin(attached.Imported),
             UpdateReinstated reinstated => WithReinstatement(reinstated.At),
             OriginalChanged changed => With(changed),
+            ComparisonEnded => this with { IsShownDespiteLoss = false },
             OriginalPicturesCounted counted => this with { LacksPictures = counted.HasMore },
             OriginalLinkErased erased => With(erased),
             SimilarUpdatesFound found => this with { SimilarToReview = SimilarToReview.AddRange(found.Updates) },

@@ -88,6 +88,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             FollowingChanged => $"let the update {id} follow its original again",
             TranslationsDiscarded => $"discarded the outdated translations of the update {id}",
             OriginalChanged => $"recorded a change of the original of the update {id}",
+            ComparisonEnded => $"ended the comparison of the update {id} with its original",
             OriginalPicturesCounted { HasMore: true } => $"noted that the update {id} lacks pictures of its original",
             OriginalPicturesCounted => $"noted that the update {id} has the pictures of its original",
             OriginalLinkErased => $"erased the link to the original of the update {id}",

@@ -28,6 +28,7 @@ namespace NetworkBackend.Updates;
 [JsonDerivedType(typeof(TranslationsDiscarded), "update.translations_discarded")]
 [JsonDerivedType(typeof(UpdateReinstated), "update.reinstated")]
 [JsonDerivedType(typeof(OriginalChanged), "update.original_changed")]
+[JsonDerivedType(typeof(ComparisonEnded), "update.comparison_ended")]
 [JsonDerivedType(typeof(OriginalPicturesCounted), "update.pictures_counted")]
 [JsonDerivedType(typeof(OriginalLinkErased), "update.link_erased")]
 [JsonDerivedType(typeof(SimilarUpdatesFound), "update.similar_found")]

@@ -107,7 +107,7 @@ internal static class UpdateViews
         CancellationToken cancellation
     )
     {
-        if (!update.AwaitsComparison)
+        if (!update.NeedsComparison)
         {
             return null;
         }
@@ -120,12 +120,17 @@ internal static class UpdateViews
         var compared = update.OriginalToCompare?.Writer == PostWriter.Source ? PostWords.ContentOf(shown.Texts) : shown;
         if (original.Texts.IsEmpty)
         {
-            return new(update.ComparisonNumber, original, update.HasErasedWords, MissingWords: [], MissingPictures: []);
+            return new(update.LossCount, original, update.HasErasedWords, MissingWords: [], MissingPictures: []);
+        }
+
+        if (update is { AwaitsComparison: false, OriginalToCompare.IsSummary: true })
+        {
+            compared = PostWords.CutToLengthOf(compared, original);
         }
 
         var missingPictures = compared.Pictures.Select(it => it.Id).Except(original.Pictures.Select(it => it.Id));
         return new(
-            update.ComparisonNumber,
+            update.LossCount,
             original,
             IsPartial: update.HasErasedWords,
             PostWords.ListMissingWords(compared, original),

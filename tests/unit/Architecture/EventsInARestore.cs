@@ -85,7 +85,7 @@ public class EventsInARestore
         sync: begun finished
         update: drafted centres_invited answers_read published schedule_missed external_id_assigned reinstated
         update: merged draft_restored writer_changed original_changed similar_found similar_reviewed pictures_counted
-        update: source_attached translations_discarded
+        update: source_attached translations_discarded comparison_ended
         visits: counted
         webhook: registered changed enabled
         """;

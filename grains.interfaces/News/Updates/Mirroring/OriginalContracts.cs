@@ -2,8 +2,8 @@ using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>The original of an update that is hidden until staff have compared the two.</summary>
-/// <param name="Number">Rises whenever the original loses more. Staff name it to show the update again.</param>
+/// <summary>The original that staff must compare an update with. One that is taken over is hidden meanwhile.</summary>
+/// <param name="Number">Rises whenever the original loses more. Staff name it to end the comparison.</param>
 /// <param name="Content">
 /// What its website has now; without texts if a restore has lost that. The original of a source has no pictures here,
 /// because these leave the update by themselves.

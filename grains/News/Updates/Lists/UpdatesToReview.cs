@@ -6,6 +6,9 @@ internal sealed class UpdatesToReview(IReadModel readModel) : ISingleton
     /// <summary>The kind of label, with the owner, of an update that is hidden until staff have compared it.</summary>
     public const string HiddenLabel = "hidden";
 
+    /// <summary>The same for an update that staff must compare, and that is not hidden.</summary>
+    public const string ShownDespiteLossLabel = "shown-despite-loss";
+
     /// <summary>The same for an update whose translation waits for staff.</summary>
     public const string OutdatedTranslationLabel = "outdated-translation";
 
@@ -17,9 +20,9 @@ internal sealed class UpdatesToReview(IReadModel readModel) : ISingleton
 
     public static IEnumerable<(string Kind, string Value)> LabelsOf(Update update)
     {
-        if (update.AwaitsComparison)
+        if (update.NeedsComparison)
         {
-            yield return (HiddenLabel, update.Owner.Value);
+            yield return (update.AwaitsComparison ? HiddenLabel : ShownDespiteLossLabel, update.Owner.Value);
         }
 
         if (!update.WaitingTranslations.IsEmpty)

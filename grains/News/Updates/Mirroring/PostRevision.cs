@@ -28,6 +28,8 @@ internal sealed class PostRevision
     /// <summary>Null unless the writer outranks the one that has written the text so far.</summary>
     public WriterChanged? WriterTakeoverEvent { get; }
 
+    public bool IsFromMirror => _writer == PostWriter.Mirror;
+
     private bool IsCurrentTextWriter => _writer == History.TextWrittenBy;
 
     private ImmutableArray<UpdateText> OriginalTexts =>

@@ -189,7 +189,7 @@ internal sealed partial record Update
     private Decision<UpdateEvent> ShowAgainIfUpToDate(ImportedNews news, ImportedFrom reported, DateTimeOffset now)
     {
         var isUpToDate = !IsTakenOver && !KeepsBodyAgainst(news) && Hashes.Texts.Contains(reported.Said);
-        return isUpToDate ? ShowAgainIfHidden(now) : Decision.AlreadySo;
+        return isUpToDate ? DropComparison(now) : Decision.AlreadySo;
     }
 
     private Decision<UpdateEvent> CountPictures(bool? lacksPictures) =>

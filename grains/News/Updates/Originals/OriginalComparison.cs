@@ -52,6 +52,20 @@ internal sealed record OriginalComparison(
             || PostWords.HasLostShownWord(ComparableWords(Before), CurrentContent(), Shown);
     }
 
+    /// <summary>
+    /// True if a whole text has become a summary that lacks a shown word of its beginning. A summary in other words
+    /// does so too, so this hides nothing.
+    /// </summary>
+    public bool MayHaveLostWordsWithItsForm()
+    {
+        if (Before is null || IsSameForm || Current.Reading is not { IsSummary: true, IsRepeated: false })
+        {
+            return false;
+        }
+
+        return PostWords.HasLostShownWord(PostWords.CutToLengthOf(Before, Current.Content), CurrentContent(), Shown);
+    }
+
     /// <summary>The update's content without the files, links and tags that its original has lost.</summary>
     /// <param name="stored">All of the update's content.</param>
     public UpdateContent WithoutLostParts(UpdateContent stored, PostHistory history)

@@ -6,7 +6,14 @@ namespace NetworkBackend.Updates;
 /// <param name="IsSummary">True for a summary; null if it replaces a version of which that is not known.</param>
 /// <param name="WasSummary">The same for the last version that the update took.</param>
 internal sealed record OriginalChanged(PostWriter Writer, ContentHashes Said, bool? IsSummary, bool? WasSummary)
-    : UpdateEvent;
+    : UpdateEvent
+{
+    /// <summary>True if it may have lost something that the update shows, and staff are asked without hiding it.</summary>
+    public bool? AsksStaff { get; init; }
+}
+
+/// <summary>Staff have compared an update that was not hidden with its original, or it has taken that version.</summary>
+internal sealed record ComparisonEnded : UpdateEvent;
 
 /// <summary>The original has more pictures than have arrived, or no longer has. This is no revision.</summary>
 internal sealed record OriginalPicturesCounted(bool HasMore) : UpdateEvent;

@@ -8,8 +8,8 @@ namespace NetworkBackend.Updates;
 internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup, TimeProvider clock) : IScoped
 {
     /// <summary>
-    /// Records a version that the update does not take. The update loses the files, links and tags that this has lost,
-    /// and is hidden if words or a photo are gone.
+    /// Records a version that the update does not take. If words or a photo are gone, staff are asked to compare.
+    /// An update that is taken over is hidden meanwhile, and loses the files, links and tags that the version has lost.
     /// </summary>
     /// <param name="postHistory">Who wrote what in the update.</param>
     /// <param name="update">Its state, with the events that precede these.</param>
@@ -31,7 +31,7 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
 
         // The address of a removed link can have stood among the words.
         comparison = comparison with { Shown = comparison.Shown with { Texts = remaining.Texts } };
-        var recording = await PlanRecording(comparison, cancellation);
+        var recording = await PlanRecording(comparison, mayHide: postHistory.HasStoppedFollowing, cancellation);
         return WriteAtSource(update, shown, remaining, update.ImportOrigin).Then(_ => recording);
     }
 
@@ -88,7 +88,7 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
         Decision<UpdateEvent> handover = takeover is { Writer: PostWriter.Mirror } ? takeover : Decision.AlreadySo;
         return handover
             .Then(_ => WriteAtSource(update, shown, content, origin: null))
-            .Then(_ => update.ShowAgainIfHidden(clock.Now()));
+            .Then(_ => update.DropComparison(clock.Now()));
     }
 
     /// <param name="origin">Null if the content has the source's own text.</param>
@@ -118,6 +118,7 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
 
     private async Task<Decision<UpdateEvent>> PlanRecording(
         OriginalComparison comparison,
+        bool mayHide,
         CancellationToken cancellation
     )
     {
@@ -135,13 +136,17 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
         var (hashes, texts) = UpdateTexts.ToHashesAndTexts(kept);
         var reading = current.Reading;
         OriginalChanged changed = new(current.Writer, hashes, reading.IsSummary, reading.WasSummary);
-        var recorded = Decision.Of<UpdateEvent>(changed).Storing(texts);
-        if (!hasLost)
+        if (hasLost && mayHide)
         {
-            return recorded;
+            return Decision
+                .Of<UpdateEvent>(changed)
+                .Storing(texts)
+                .Then(_ => update.HideForComparison(clock.Now()))
+                .Storing(Update.ComparisonReason);
         }
 
-        return recorded.Then(_ => update.HideForComparison(clock.Now())).Storing(Update.ComparisonReason);
+        var asksStaff = hasLost || comparison.MayHaveLostWordsWithItsForm();
+        return Decision.Of<UpdateEvent>(asksStaff ? changed with { AsksStaff = true } : changed).Storing(texts);
     }
 
     private async Task<OriginalComparison> LoadComparison(

@@ -90,6 +90,15 @@ internal static partial class PostWords
         }
     }
 
+    /// <summary>The beginning of whole texts, as long as an excerpt without its last word, which may be cut.</summary>
+    public static UpdateContent CutToLengthOf(UpdateContent whole, UpdateContent excerpt)
+    {
+        var count = WordsOf(PlainBodyOf(excerpt.Texts[0])).Count() - 1;
+        return ContentOf([.. whole.Texts.Select(it => it with { Body = BeginningOf(it) })]);
+
+        string BeginningOf(UpdateText text) => string.Join(' ', WordsOf(PlainBodyOf(text)).Take(count));
+    }
+
     public static UpdateContent TitlesOf(UpdateContent content) =>
         ContentOf([.. content.Texts.Select(it => it with { Body = "" })]);
 

@@ -3,7 +3,10 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>An update that does not take its original's changes is hidden when that loses something that it shows.</summary>
+/// <summary>
+/// Staff compare an update with an original that has lost something that it shows. One that is taken over is hidden
+/// meanwhile.
+/// </summary>
 /// <remarks>
 /// <para>Words usually leave a website because somebody has asked for that. Hiding is a withdrawal that staff can undo,
 /// so it reaches everything that a withdrawal reaches.</para>
@@ -20,8 +23,15 @@ internal sealed partial record Update
     /// <summary>True from the loss until staff have decided, also while the original has left its website.</summary>
     public bool IsHiddenForComparison { get; init; }
 
-    /// <inheritdoc cref="ChangedOriginal.Number"/>
+    /// <summary>The same for a loss that does not hide it.</summary>
+    public bool IsShownDespiteLoss { get; init; }
+
+    /// <summary>How often it has been hidden. A restore repeats each time.</summary>
     public int ComparisonNumber { get; init; }
+
+    /// <inheritdoc cref="ChangedOriginal.Number"/>
+    [JsonIgnore]
+    public int LossCount => ComparisonNumber + Originals.Count(it => it.AsksStaff is true);
 
     /// <summary>The version that staff must compare it with; null if a restore has lost that.</summary>
     public OriginalChanged? OriginalToCompare { get; init; }
@@ -32,6 +42,10 @@ internal sealed partial record Update
     /// <summary>True while staff can correct it and show it again.</summary>
     [JsonIgnore]
     public bool AwaitsComparison => IsHiddenForComparison && !AwaitsItsOriginal && !UnredactedTexts.IsEmpty;
+
+    /// <summary>True while staff have the task to compare it, whether it is hidden or not.</summary>
+    [JsonIgnore]
+    public bool NeedsComparison => AwaitsComparison || (IsShownDespiteLoss && MayShowText);
 
     /// <summary>True if words were erased from it, which its original may still have.</summary>
     [JsonIgnore]
@@ -53,13 +67,12 @@ internal sealed partial record Update
         MayShowText ? CreateHidingEvent(now) : Decision.AlreadySo;
 
     /// <summary>For an update that has just taken its original's text, so that nothing is left to compare.</summary>
-    public Decision<UpdateEvent> ShowAgainIfHidden(DateTimeOffset now) =>
-        AwaitsComparison ? new UpdateReinstated(now) : Decision.AlreadySo;
+    public Decision<UpdateEvent> DropComparison(DateTimeOffset now) => EndComparisonWith(new UpdateReinstated(now));
 
     /// <param name="compared">The number of the original that staff have read; null if they do not say so.</param>
     public Decision<UpdateEvent> EndComparison(UpdateViewer viewer, int? compared, DateTimeOffset now)
     {
-        if (compared is null || !AwaitsComparison)
+        if (compared is null || !NeedsComparison)
         {
             return Decision.AlreadySo;
         }
@@ -69,9 +82,16 @@ internal sealed partial record Update
             return UpdateRefusals.PublishOutOfScope;
         }
 
-        return compared == ComparisonNumber
-            ? new UpdateReinstated(now) { AfterComparison = true }
+        return compared == LossCount
+            ? EndComparisonWith(new UpdateReinstated(now) { AfterComparison = true })
             : UpdateRefusals.OriginalChangedAgain;
+    }
+
+    private Decision<UpdateEvent> EndComparisonWith(UpdateReinstated reinstated)
+    {
+        Decision<UpdateEvent> shown = AwaitsComparison ? reinstated : Decision.AlreadySo;
+        Decision<UpdateEvent> ended = IsShownDespiteLoss ? new ComparisonEnded() : Decision.AlreadySo;
+        return shown.Then(_ => ended);
     }
 
     private static UpdateWithdrawn CreateHidingEvent(DateTimeOffset now) =>
@@ -97,11 +117,13 @@ internal sealed partial record Update
     {
         // A source remembers the form of its feed only until the next poll.
         var learnsForm = changed.Writer == PostWriter.Source && ImportOrigin is { IsWhole: null };
+        var asksStaff = changed.AsksStaff is true;
         return this with
         {
             ImportOrigin = learnsForm ? ImportOrigin! with { IsWhole = !changed.WasSummary } : ImportOrigin,
             Originals = Originals.Add(changed),
-            OriginalToCompare = changed.Writer == OriginalToCompare?.Writer ? changed : OriginalToCompare,
+            OriginalToCompare = asksStaff || changed.Writer == OriginalToCompare?.Writer ? changed : OriginalToCompare,
+            IsShownDespiteLoss = IsShownDespiteLoss || asksStaff,
         };
     }
 

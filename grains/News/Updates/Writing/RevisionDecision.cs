@@ -73,8 +73,10 @@ internal sealed record RevisionDecision(Update UpdateWhenPrepared, MergedContent
             return UpdateRefusals.WrittenMeanwhile;
         }
 
+        // An export can be older than the version that staff are asked to compare.
         return update
             .ReviseFromPost(viewer, post.WriterTakeoverEvent, it => Revise(it, viewer, now), now)
+            .Then(events => post.IsFromMirror ? update.With(events).DropComparison(now) : Decision.AlreadySo)
             .RefuseIfCentreClosed(Context.ClosedCentres, update.CentresJoiningWith);
     }
 

@@ -351,6 +351,32 @@ public sealed class ChangingAnEditedOriginal(RunningGateway gateway) : NewsFromS
         await Gateway.Public.Get(path).IsStatus(410);
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task an_excerpt_without_a_name_asks_staff_and_hides_no_post_that_follows(bool wasExcerpt)
+    {
+        const string Module = "xmlns:content='http://purl.org/rss/1.0/modules/content/'";
+        var whole = $"<content:encoded {Module}>{WithName} Det var fint vær hele dagen.</content:encoded></item>";
+        var item = Named($"https://example.org/{Slug}", Slug, "Tur", "Om turen.");
+        Serve(Feed(item.Replace("</item>", whole, StringComparison.Ordinal)));
+        await Poll();
+        if (wasExcerpt)
+        {
+            await Post("source", $"{WithName} Det var fint vær […]");
+            Assert.Empty(await ReadTaskTypes());
+        }
+
+        await Post("source", "Vi var på tur. Det var fint vær […]");
+
+        Assert.Equal([TaskTypes.OriginalChanged], await ReadTaskTypes());
+        using var staff = await Visitor.SignInAt(Gateway, Centre);
+        await staff.Follow("Se gjennom");
+        staff.Shows("Saken er ikke skjult");
+        Assert.Contains(staff.Page.QuerySelectorAll("mark"), it => it.TextContent == _name);
+        Assert.Single(await ReadFeedUpdateIds());
+        await staff.Press("Lagre og avslutt sammenligningen", ("overta", "on"), ("tekst-nb", "Vi var på tur."));
+        Assert.Empty(await ReadTaskTypes());
+    }
+
     [Fact]
     public async Task a_hidden_post_that_leaves_its_website_must_still_be_compared_when_it_returns()
     {

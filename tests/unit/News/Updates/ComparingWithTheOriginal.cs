@@ -53,6 +53,31 @@ public class ComparingWithTheOriginal
         Assert.Equal(hasLost, comparison.HasLostShownContent());
     }
 
+    [Theory]
+    [InlineData("Vi var på tur med Torunn […]", false), InlineData("Vi var på tur med Tor…", false)]
+    [InlineData(Original, false), InlineData("Vi var på tur med en gjest […]", true)]
+    [InlineData("Vi var på tur, som er rusfri.", true), InlineData("En dag i fjellet.", true)]
+    public void the_first_summary_is_compared_with_the_beginning_of_the_whole_text(string current, bool asks)
+    {
+        var comparison = Compare(Original, current, new(IsSummary: true, WasSummary: false, IsRepeated: false));
+
+        Assert.Equal(asks, (comparison with { IsSameForm = false }).MayHaveLostWordsWithItsForm());
+    }
+
+    [Fact]
+    public void only_the_latest_loss_ends_the_comparison_of_a_public_update()
+    {
+        OriginalChanged loss = new(PostWriter.Source, Published.Hashes, IsSummary: true, WasSummary: true)
+        {
+            AsksStaff = true,
+        };
+        var asked = Published.With(loss).With(loss);
+
+        Assert.Equal(Published.Feeds, asked.Feeds);
+        Assert.Equal("update.original_changed", asked.EndComparison(Editor(Kbt), 1, Noon).Refusal?.Code);
+        Assert.False(asked.After(asked.EndComparison(Editor(Kbt), 2, Noon)).NeedsComparison);
+    }
+
     [Fact]
     public void a_repeated_reading_loses_nothing() =>
         Assert.False(Compare(Original, "Vi var.", ItemReading.Whole with { IsRepeated = true }).HasLostShownContent());

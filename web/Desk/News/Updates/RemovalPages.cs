@@ -88,7 +88,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     )
     {
         var grain = grains.Update(update.Id);
-        var state = update.ChangedOriginal is null ? update.State : UpdateState.Published;
+        var state = update.IsHiddenUntilCompared ? UpdateState.Published : update.State;
         return state switch
         {
             // A colleague was faster.

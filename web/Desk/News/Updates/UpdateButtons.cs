@@ -8,7 +8,7 @@ internal static class UpdateButtons
     public const string Unschedule = "uten";
     public const string Preview = "vis";
 
-    /// <summary>The button that ends the comparison of a hidden update with its original.</summary>
+    /// <summary>The button that ends the comparison of an update with its original.</summary>
     public const string ShowAgain = "vis-igjen";
 
     /// <summary>The button that makes an earlier text the current one.</summary>

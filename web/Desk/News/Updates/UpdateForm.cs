@@ -33,7 +33,7 @@ internal static class UpdateForm
     {
         var content = savedUpdate?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []);
         var words = submittedRequest.Context.Words;
-        var isOut = savedUpdate is { State: UpdateState.Published } or { ChangedOriginal: not null };
+        var isOut = savedUpdate.IsHiddenUntilCompared || savedUpdate is { State: UpdateState.Published };
         Form<UpdateContent> form = new(content)
         {
             StoredVersion = savedUpdate?.Version ?? 0,

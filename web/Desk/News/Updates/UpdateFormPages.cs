@@ -391,7 +391,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                 address,
                 view switch
                 {
-                    { ChangedOriginal: not null } => UpdateMessages.StillHidden,
+                    _ when view.IsHiddenUntilCompared => UpdateMessages.StillHidden,
                     { PublishAt: not null } => UpdateMessages.Scheduled,
                     _ when publishes => UpdateMessages.Published,
                     { State: UpdateState.Published } => UpdateMessages.ChangesPublished,

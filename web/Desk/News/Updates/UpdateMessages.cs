@@ -165,9 +165,9 @@ internal sealed class UpdateMessages : IDeskMessages
             "Add some text before you publish."),
         new(
             "update.original_changed",
-            "Originalen er endret igjen. Sammenlign på nytt før du viser saken.",
-            "Originalen er endra att. Samanlikn på nytt før du viser saka.",
-            "The original has changed again. Compare the two once more before you show the update."),
+            "Originalen er endret igjen. Sammenlign på nytt.",
+            "Originalen er endra att. Samanlikn på nytt.",
+            "The original has changed again. Compare the two once more."),
         new(
             "update.follows_original",
             "Ingenting er lagret, fordi saken følger nettsiden deres. Rett den der, eller kryss av for «Overta saken, og rett den her» i saken.",
