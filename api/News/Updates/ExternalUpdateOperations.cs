@@ -35,7 +35,7 @@ internal static class ExternalUpdateOperations
         | The same, but it is published or scheduled, and you send `publish: false`. | It keeps its content. If you removed words or a picture, staff get a task, until they have compared the two or you send it without that. | `ignored` |
         | You delete it, and send it later. | It is withdrawn, and then returns with the same id and date. | `changed` |
         | The same, but it was published and you send `publish: false`. | It stays withdrawn until you send it without that. | `ignored` |
-        | A source or the WordPress import has brought it. | You take that update over, and it keeps its id, date, files, gallery, tags, topics and networks. | `changed` |
+        | A source or the WordPress import has brought it. | You take that update over, and it keeps its id, date, files, topics and networks. Its tags and gallery stay unless you send `tags` or `pictures`. | `changed` |
         | The same, but it is published and you send `publish: false`. | It keeps its content. You can delete it. | `ignored` |
         | Staff change its tags, topics, networks or kind of material. | Those that they added stay, and those that they removed stay away. Your corrections still arrive. | `changed` |
         | Staff translate it. | Your corrections still arrive. After a new text, the translation waits for staff. | `changed` |
@@ -59,7 +59,8 @@ internal static class ExternalUpdateOperations
         If you send your published post under a new id with `"publish": false`, the draft is `ignored`.
 
         A `PUT` removes what you sent before and now omit. Your request decides the main picture, so an imported one is
-        removed even if you send none. The first picture of an imported gallery then takes its place.
+        removed even if you send none. The first picture of an imported gallery then takes its place. `tags` and
+        `pictures`, also empty, replace those that an import has brought.
 
         A changed `originalDate` has no effect after the publication. Each organisation is invited only once, and a network
         that has removed the update is left out. If you send back what you read, give `files` as ids, and add

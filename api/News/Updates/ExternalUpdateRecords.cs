@@ -35,6 +35,8 @@ internal sealed record ExternalUpdateRequest : UpdateContentRequest
         )
         {
             KeepsAudience = Audience is null,
+            HasAllTags = Tags is not null,
+            HasAllPictures = Pictures is not null,
         };
 }
 

@@ -15,7 +15,7 @@ internal abstract record UpdateContentRequest
     public ImmutableArray<string> Topics { get; init; } = [];
 
     [MaxLength(UpdateContentLimits.TagsItems), Each(1, UpdateContentLimits.Tags), Distinct]
-    public ImmutableArray<string> Tags { get; init; } = [];
+    public ImmutableArray<string>? Tags { get; init; }
 
     /// <summary>The centres to invite to co-publish the update.</summary>
     [MaxLength(200), Distinct]
@@ -39,7 +39,7 @@ internal abstract record UpdateContentRequest
 
     /// <summary>Its pictures in their order. The first is the main picture.</summary>
     [MaxLength(UpdatePicture.Most)]
-    public ImmutableArray<UpdatePictureRecord> Pictures { get; init; } = [];
+    public ImmutableArray<UpdatePictureRecord>? Pictures { get; init; }
 
     /// <summary>Who wrote the update.</summary>
     [StringLength(UpdateContentLimits.Byline)]
@@ -73,7 +73,7 @@ internal abstract record UpdateContentRequest
         UpdateContent content = new(
             [.. texts.Select(it => it.ToText())],
             Topics,
-            Tags,
+            Tags ?? [],
             Networks,
             Audience.GetValueOrDefault()
         )
@@ -83,7 +83,8 @@ internal abstract record UpdateContentRequest
             OriginalUrl = OriginalUrl is "" ? null : OriginalUrl,
             OriginalDate = OriginalDateAttribute.Parse(OriginalDate),
         };
-        content = content.WithPictures(Pictures.Select(it => it.ToPicture())).WithLead(Picture).WithByline(Byline);
+        var pictures = Pictures ?? [];
+        content = content.WithPictures(pictures.Select(it => it.ToPicture())).WithLead(Picture).WithByline(Byline);
         return new(owner, content, InviteCentres) { Files = Files, InviteMembers = InviteMembers };
     }
 }

@@ -22,6 +22,14 @@ public sealed partial record ExternalPost(
     /// <summary>True if the post does not say who may read it. An existing update then keeps its audience.</summary>
     [Id(1)]
     public bool KeepsAudience { get; init; }
+
+    /// <summary>True if the post lists its tags. The update then loses the others that an import has brought.</summary>
+    [Id(2)]
+    public bool HasAllTags { get; init; }
+
+    /// <summary>The same for its pictures. A lead picture alone is no list.</summary>
+    [Id(3)]
+    public bool HasAllPictures { get; init; }
 }
 
 /// <summary>

@@ -64,6 +64,9 @@ internal sealed record PostHistory
 
     public ImmutableHashSet<PostLabelOrAttachment> RemovedByStaff { get; private init; } = [];
 
+    /// <summary>An export does not bring these back, because it may be older.</summary>
+    public ImmutableHashSet<PostLabelOrAttachment> RemovedByMirror { get; private init; } = [];
+
     /// <summary>All pictures that a WordPress import has ever added.</summary>
     public ImmutableHashSet<PictureId> PicturesFromExports { get; private init; } = [];
 
@@ -158,6 +161,21 @@ internal sealed record PostHistory
             RemovedByStaff.Contains(new PostLabelOrAttachment(PostLabelOrAttachment.Picture, picture.Value));
     }
 
+    /// <summary>Counts the imported tags and pictures as the mirror's own, if its post lists those.</summary>
+    public PostHistory WithPartsListedIn(ExternalPost post)
+    {
+        var imported = WriterByPart.Where(it => it.Value is PostWriter.Source or PostWriter.Export);
+        var listed = imported.Select(it => it.Key).Where(IsListed);
+        return this with
+        {
+            WriterByPart = WriterByPart.SetItems(listed.Select(it => KeyValuePair.Create(it, PostWriter.Mirror))),
+        };
+
+        bool IsListed(PostLabelOrAttachment part) =>
+            (post.HasAllTags && part.Kind == PostLabelOrAttachment.Tag)
+            || (post.HasAllPictures && part.Kind == PostLabelOrAttachment.Picture);
+    }
+
     /// <summary>True if staff have the last word, or the post has an erased text.</summary>
     public bool IgnoresMirroredPost(ExternalPost post) =>
         Update.ShouldIgnoreMirroredPost(post) || !CanBeOverwrittenByMirror;
@@ -241,6 +259,7 @@ internal sealed record PostHistory
                 IsMaterialSetByStaff = IsMaterialSetByStaff || contentHashes.Material != Update.Hashes.Material,
                 RemovedByStaff = RemovedByStaff.Union(before).Except(after),
             },
+            PostWriter.Mirror => history with { RemovedByMirror = RemovedByMirror.Union(before).Except(after) },
             PostWriter.Export => history with
             {
                 PicturesFromExports = PicturesFromExports.Union(

@@ -72,7 +72,12 @@ internal sealed class PostRevision
 
     public static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
 
-    private bool IsRefusedTag(string tag) => History.Update.RefusesNewTags && !_storedContent.Tags.Contains(tag);
+    private bool IsRefusedTag(string tag) =>
+        (History.Update.RefusesNewTags && !_storedContent.Tags.Contains(tag))
+        || IsOverruledByMirror(PostLabelOrAttachment.Tag, tag);
+
+    private bool IsOverruledByMirror(string kind, string value) =>
+        !IsFromMirror && History.RemovedByMirror.Contains(new PostLabelOrAttachment(kind, value));
 
     private bool IsAddedByOthers(string kind, string value) => History.AddedBy(kind, value) != _writer;
 
@@ -120,7 +125,8 @@ internal sealed class PostRevision
         );
         if (!IsCurrentTextWriter)
         {
-            return [.. keptPictures.UnionBy(sentPictures, it => it.Id).Take(UpdatePicture.Most)];
+            var wanted = sentPictures.Where(it => !IsOverruledByMirror(PostLabelOrAttachment.Picture, it.Id.Value));
+            return [.. keptPictures.UnionBy(wanted, it => it.Id).Take(UpdatePicture.Most)];
         }
 
         var further = keptPictures.ExceptBy(sentPictures.Select(it => it.Id), it => it.Id);

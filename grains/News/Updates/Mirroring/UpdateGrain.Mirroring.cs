@@ -301,6 +301,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
             return await CompareIgnoredPost(command.By, post, cancellation);
         }
 
+        postHistory = postHistory.WithPartsListedIn(post);
         var change = postHistory.Update.ChangeNeededToMatchPost(post);
         if (postHistory.HoldsBack(post) && !await ChangesNothing(command.By, change, postHistory, cancellation))
         {
@@ -343,7 +344,11 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
     {
         var files = await lookup.FindFiles(post.Draft.Owner, post.Draft.Files, cancellation);
         var content = post.Draft.Content with { Files = files };
-        ReadOriginal original = new(PostWriter.Mirror, content) { KnowsPictures = post.Conflicting is null };
+        ReadOriginal original = new(PostWriter.Mirror, content)
+        {
+            KnowsPictures = post.Conflicting is null,
+            HasAllTags = post.HasAllTags,
+        };
         await CompareWithOriginal(original, isNeeded: it => it.MustBeComparedWith(post), cancellation);
 
         var current = await Read(cancellation);

@@ -15,6 +15,9 @@ internal sealed record ReadOriginal(PostWriter Writer, UpdateContent Content)
     /// <summary>The same for its films and sound.</summary>
     public bool KnowsMedia { get; init; } = true;
 
+    /// <inheritdoc cref="ExternalPost.HasAllTags"/>
+    public bool HasAllTags { get; init; }
+
     /// <summary>The texts that the same command is about to store for the update.</summary>
     public ImmutableArray<StoredText> NewTexts { get; init; } = [];
 }
@@ -79,13 +82,17 @@ internal sealed record OriginalComparison(
         return stored with
         {
             Texts = [.. stored.Texts.Select(it => it with { Body = PostLinks.Unlink(it.Body, lostLinks) })],
-            Tags = stored.Tags.RemoveAll(it => IsOwn(PostLabelOrAttachment.Tag, it) && !current.Tags.Contains(it)),
+            Tags = stored.Tags.RemoveAll(it => CanReportTag(it) && !current.Tags.Contains(it)),
             Files = stored.Files.RemoveAll(it => IsLost(it) && !current.Files.Any(sent => sent.Id == it.Id)),
             Media = stored.Media.RemoveAll(it => lostMedia.Contains(it.Url) && CanReport(it)),
         };
 
         // A mirror or an export never had what a source brought before it.
         bool CanReport(MediaLink link) => Current.Writer == PostWriter.Source || !history.IsInherited(link);
+
+        bool CanReportTag(string tag) =>
+            IsOwn(PostLabelOrAttachment.Tag, tag)
+            || (Current.HasAllTags && history.AddedBy(PostLabelOrAttachment.Tag, tag) == PostWriter.Export);
 
         bool IsOwn(string kind, string value) => history.AddedBy(kind, value) == Current.Writer;
 

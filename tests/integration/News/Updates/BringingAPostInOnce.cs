@@ -64,6 +64,34 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         Assert.Equal(sent.Text("id"), (await Editor.Get($"{Posts}/Bål")).Text("id"));
     }
 
+    [Theory]
+    [InlineData("tags", false), InlineData("pictures", false), InlineData("topics", false), InlineData("tags", true)]
+    public async Task a_mirror_removes_the_tags_or_gallery_of_an_export_only_by_sending_that_list(
+        string list,
+        bool isTakenOver
+    )
+    {
+        await Bring('W');
+        var path = $"/v1/updates/{(await Send("Bål", "Bål")).Text("id")}";
+        if (isTakenOver)
+        {
+            await Editor.Patch(path, new { byline = "Styret" }, IfMatch.Any).IsStatus(200);
+        }
+
+        Dictionary<string, object> post = new()
+        {
+            ["texts"] = Texts("Bål"),
+            ["originalUrl"] = AddressOf("Bål"),
+            [list] = Array.Empty<string>(),
+        };
+        await Editor.Put($"{Posts}/Bål", post).IsStatus(200);
+        await Bring('W');
+
+        var update = await Gateway.Public.Get(path).IsStatus(200);
+        var hasPicture = update.Json.TryGetProperty("picture", out var picture) && picture.GetString() is not null;
+        Assert.Equal((list != "tags", list != "pictures"), (Values(update, "tags").Any(), hasPicture));
+    }
+
     [Fact]
     public async Task a_mirrored_correction_arrives_and_keeps_a_tag_added_by_staff()
     {
