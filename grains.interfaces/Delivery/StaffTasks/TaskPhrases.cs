@@ -349,9 +349,9 @@ public sealed class TaskPhrases(string language)
             "Ei sak er endra på nettsida dykkar. Rett omsetjinga",
             "An update has changed on your website. Correct its translation"],
         TaskTypes.SimilarUpdates => this[
-            "Noe dere har slettet, står også i andre saker. Se over dem",
-            "Noko de har sletta, står òg i andre saker. Sjå over dei",
-            "Check other updates that have something you erased"],
+            "Noe dere har tatt bort, kan stå i andre saker. Se over dem",
+            "Noko de har teke bort, kan stå i andre saker. Sjå over dei",
+            "Check other updates that may have something you removed"],
         TaskTypes.Failing => this[
             "Vi får ikke hentet nyheter fra en kilde. Sjekk adressen",
             "Vi får ikkje henta nyheiter frå ei kjelde. Sjekk adressa",

@@ -349,7 +349,7 @@ public static class TaskTypes
     /// <summary>Correct or discard a translation that is not shown, because its original has changed.</summary>
     public const string TranslationOutdated = "update.translation_outdated";
 
-    /// <summary>Erase or keep the updates that have a text or photo which was erased from another one.</summary>
+    /// <summary>Erase or keep the updates that may have what was erased or withdrawn in another one.</summary>
     public const string SimilarUpdates = "update.similar";
 
     /// <summary>Complete and publish a draft update.</summary>

@@ -265,6 +265,30 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         CancellationToken cancellation
     ) => ListBetweenTimes(centre, at - Window, at + Window, cancellation);
 
+    /// <summary>
+    /// The current texts, empty if erased, of the centre's updates around a time that are withdrawn or had an erasure.
+    /// </summary>
+    public Task<ImmutableArray<KnownItem>> ListRemovedAroundTime(
+        OrganisationId centre,
+        DateTimeOffset at,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title,
+              c.body AS body
+            FROM update_label l JOIN update_row u ON u.id = l.update_id
+            JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
+            JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash
+            WHERE l.kind = 'desk' AND l.value = {centre.Value} AND l.dated >= {at - Window} AND l.dated <= {at + Window}
+              AND u.owner = l.value AND u.state <> 'deleted'
+              AND (u.state = 'withdrawn' OR EXISTS (SELECT 1 FROM content r WHERE r.stream = c.stream AND r.redacted))
+            ORDER BY l.dated DESC LIMIT {MaxCandidates}
+            """,
+            ReadKnownItem,
+            cancellation
+        );
+
     /// <summary>The centre's own updates published since a time.</summary>
     public async Task<ImmutableArray<KnownItem>> ListOwnPublishedSince(
         OrganisationId centre,

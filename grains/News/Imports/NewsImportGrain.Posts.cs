@@ -26,6 +26,13 @@ internal sealed partial class NewsImportGrain
         }
 
         var outcome = await GrainFactory.Update(target).MirrorExternalPost(command, post, cancellation);
+        if (outcome.Value is { Result: MirrorResult.Created })
+        {
+            var content = post.Draft.Content;
+            var at = content.OriginalDate ?? clock.Now();
+            await AskIfLikeRemovedPost(target, content.Texts[0], at, CancellationToken.None);
+        }
+
         if (outcome.Value is { Result: not MirrorResult.Unchanged })
         {
             await ReconcileMirroredPost(original, command.By);

@@ -71,6 +71,9 @@ internal sealed partial class NewsImportGrain(
         var id = DeriveUpdateId(
             match.HasUniqueFirstKey ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}"
         );
+
+        // First, because the item is no longer new after a crash.
+        await AskIfLikeRemovedPost(id, item.Text, at, cancellation);
         await Execute(
             $"take:{id}",
             _ => CentreNewsImports.RecordImportedItem(id, item.Source, match.NewKeys, item.IsHeld),
@@ -245,6 +248,27 @@ internal sealed partial class NewsImportGrain(
             MergePair pair = new(imported, likeliest.Update);
             await Execute($"propose:{imported}", it => it.ProposeMerge(pair, source), cancellation);
         }
+    }
+
+    /// <summary>Asks staff about a new post that resembles a removed one. An erased one has only its date left.</summary>
+    private async Task AskIfLikeRemovedPost(
+        UpdateId post,
+        UpdateText text,
+        DateTimeOffset at,
+        CancellationToken cancellation
+    )
+    {
+        var words = KnownItems.ToComparableText(text.Title, text.Body).TitleAndText;
+        var removed = await knownItems.ListRemovedAroundTime(Centre, at, cancellation);
+        foreach (var update in removed.Where(MayBeSame).Select(it => it.Update).Except([post]))
+        {
+            await GrainFactory.Update(update).AskAboutPossibleCopy(post, cancellation);
+        }
+
+        bool MayBeSame(KnownItem known) =>
+            known.TitleAndText.Length == 0
+                ? DuplicateRules.MayHaveSameDate(at, known.PublishedAt)
+                : TextSimilarity.RareWordOverlap(known.TitleAndText, words) >= TextSimilarity.Asked;
     }
 
     /// <summary>The centre's own update with the same text as an imported one; null if there is none.</summary>

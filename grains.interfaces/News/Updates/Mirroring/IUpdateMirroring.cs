@@ -70,6 +70,13 @@ public interface IUpdateMirroring : IGrainWithStringKey
     Task<bool> AttachSource(SourceId source, string? link, CancellationToken cancellation);
 
     /// <summary>
+    /// Asks staff about a new post that may be a copy of this update, if they have withdrawn it or erased words from
+    /// it. Only the owner's import grain calls it. Idempotent.
+    /// </summary>
+    [Alias("ask-about-copy")]
+    Task AskAboutPossibleCopy(UpdateId copy, CancellationToken cancellation);
+
+    /// <summary>
     /// Lets an update that is taken over follow again, with the content of <see cref="UpdateView.OriginalToFollow"/>.
     /// Refused if words were erased from it. Idempotent.
     /// </summary>

@@ -1,6 +1,6 @@
 namespace NetworkBackend.Updates;
 
-/// <summary>Other updates of the owner have a text or photo that was erased from this one.</summary>
+/// <summary>Other updates of the owner have a text or photo that was erased from this one, or may be copies.</summary>
 internal sealed record SimilarUpdatesFound(ImmutableArray<UpdateId> Updates) : UpdateEvent;
 
 /// <summary>Staff have erased these similar updates, or chosen to keep them.</summary>
@@ -22,6 +22,10 @@ internal sealed partial record Update
         ImmutableArray<UpdateId> found = [.. similar.Except(SimilarToReview)];
         return found.IsEmpty ? Decision.AlreadySo : new SimilarUpdatesFound(found);
     }
+
+    /// <inheritdoc cref="IUpdateMirroring.AskAboutPossibleCopy"/>
+    public Decision<UpdateEvent> AskAboutPossibleCopy(UpdateId copy) =>
+        IsPermanentlyWithdrawn || HasErasedWords ? AddSimilarToReview([copy]) : Decision.AlreadySo;
 
     /// <param name="ofOwner">Those of the updates to erase that have the same owner.</param>
     public Refusal? CheckReview(UpdateViewer viewer, SimilarUpdatesReview review, IEnumerable<UpdateId> ofOwner)

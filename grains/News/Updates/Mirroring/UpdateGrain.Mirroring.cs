@@ -128,6 +128,17 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         return outcome.Succeeded ? outcome.Position > 0 : throw StorageException.Contended();
     }
 
+    public async Task AskAboutPossibleCopy(UpdateId copy, CancellationToken cancellation)
+    {
+        await Read(cancellation);
+        await Execute(
+            CommandOfOwner("ask-about-copy"),
+            update => update.AskAboutPossibleCopy(copy),
+            cancellation,
+            CommandOptions.SkipsEmptyCommand
+        );
+    }
+
     public Task<Outcome<UpdateView>> FollowOriginal(Command command, CancellationToken cancellation)
     {
         return Execute(

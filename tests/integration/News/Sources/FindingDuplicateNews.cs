@@ -68,6 +68,39 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
         await AssertShownOnce("Kafé", "Kafé");
     }
 
+    [Theory]
+    [InlineData("source", false, $"{Story} Kari synger.", true), InlineData("mirror", false, $"Hei! {Story}", true)]
+    [InlineData("source", true, $"{Story} Kari synger.", true), InlineData("source", false, "Dugnad i hagen.", false)]
+    public async Task a_new_post_like_a_removed_one_is_published_and_staff_are_asked(
+        string way,
+        bool isErased,
+        string text,
+        bool asks
+    )
+    {
+        await PollSource(await RegisterSource(Feed(Item("1", "Kafé", Story))));
+        var path = $"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}";
+        await Editor.Post($"{path}/withdraw", new { reason = "Etter ønske" }, IfMatch.Any).IsStatus(200);
+        if (isErased)
+        {
+            await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Et navn" }).IsStatus(200);
+        }
+
+        if (way == "source")
+        {
+            await PollSource(await RegisterSource(Feed(Item("2", "Nytt", text)), "/other"));
+        }
+        else
+        {
+            var post = new { texts = ExampleItems.InBokmal("Nytt", text) };
+            await Editor.Put($"/v1/external-updates/{Centre}/1", post).IsStatus(201);
+        }
+
+        await AssertShownOnce("Nytt");
+        var tasks = await Editor.Get($"/v1/centres/{Centre}/waiting");
+        Assert.Equal(asks, tasks.Items.Any(it => it.GetProperty("type").ValueEquals("update.similar")));
+    }
+
     [Theory, InlineData(0, false, 1), InlineData(0, true, 2), InlineData(2, false, 2)]
     public async Task an_item_without_id_or_url_replaces_only_the_missing_item_with_its_time(
         int hoursLater,

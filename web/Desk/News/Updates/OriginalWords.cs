@@ -77,19 +77,21 @@ internal static class OriginalWords
             "Lenka til originalen blir òg sletta, fordi ho kan ha namnet i seg.",
             "The link to the original is erased too, as it may contain the name."];
         public string OpenErasedUpdate => words[
-            "Åpne saken det ble slettet fra",
-            "Opne saka det vart sletta frå",
-            "Open the update it was erased from"];
+            "Åpne saken dere tok det bort fra",
+            "Opne saka de tok det bort frå",
+            "Open the update you removed it from"];
         public string SimilarUpdatesHeading => words[
-            "Saker med noe dere har slettet", "Saker med noko de har sletta", "Updates with something you erased"];
+            "Saker som kan ha noe dere har tatt bort",
+            "Saker som kan ha noko de har teke bort",
+            "Updates that may have something you removed"];
         public string EraseSimilarToo => words[
             "Skal disse sakene også slettes for godt?",
             "Skal desse sakene òg slettast for godt?",
             "Permanently erase these updates too?"];
         public string SimilarUpdatesLead => words[
-            "De har eller har hatt samme tekst eller bilde. En av dem kan være en rettet kopi. Hele saken blir slettet hvis du krysser av.",
-            "Dei har eller har hatt same tekst eller bilde. Ei av dei kan vere ein retta kopi. Heile saka blir sletta om du kryssar av.",
-            "They have, or once had, the same text or photo. One may be a corrected copy. Ticking an update erases all of it."];
+            "De har eller har hatt samme tekst eller bilde, eller er hentet senere og har lignende tekst eller dato. En av dem kan være en rettet kopi. Hele saken blir slettet hvis du krysser av.",
+            "Dei har eller har hatt same tekst eller bilde, eller er henta seinare og har liknande tekst eller dato. Ei av dei kan vere ein retta kopi. Heile saka blir sletta om du kryssar av.",
+            "They have, or once had, the same text or photo, or arrived later with a similar text or date. One may be a corrected copy. Ticking an update erases all of it."];
         public string OpenSimilarUpdate => words["Se saken", "Sjå saka", "View update"];
         public string EraseTickedAndKeepRest => words[
             "Slett de avkryssede, og behold resten",
