@@ -205,7 +205,7 @@ internal sealed record UpdatePatch : IMergePatch
     [OriginalDate]
     public string? OriginalDate { get; init; }
 
-    /// <summary>The <c>number</c> of <c>changedOriginal</c>, to end the comparison, and show a hidden update again.</summary>
+    /// <summary>The <c>number</c> of <c>changedOriginal</c>, to end the comparison with this change.</summary>
     public int? ComparedOriginal { get; init; }
 
     /// <summary>True to discard the <c>waitingTranslations</c> whose languages are not in <c>texts</c>.</summary>

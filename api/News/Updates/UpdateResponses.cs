@@ -157,7 +157,7 @@ internal sealed record UpdateResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<TextResponse>? WaitingTranslations { get; init; }
 
-    /// <summary>The owner's other updates that may have what was erased or withdrawn here. Only for its owner.</summary>
+    /// <summary>The owner's other updates that may have what was removed here. Only for its owner.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<UpdateId>? SimilarUpdates { get; init; }
 

@@ -250,7 +250,7 @@ internal sealed partial class NewsImportGrain(
         }
     }
 
-    /// <summary>Asks staff about a new post that resembles a removed one. An erased one has only its date left.</summary>
+    /// <summary>Asks staff about a new post that resembles a removed one. An erased one has only a date.</summary>
     private async Task AskIfLikeRemovedPost(
         UpdateId post,
         UpdateText text,

@@ -93,7 +93,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             OriginalPicturesCounted => $"noted that the update {id} has the pictures of its original",
             OriginalLinkErased => $"erased the link to the original of the update {id}",
             SimilarUpdatesFound found =>
-                $"noted that what was removed from the update {id} may be in {AuditActorText.JoinWithAnd(found.Updates)}",
+                $"found possible copies of the update {id} in {AuditActorText.JoinWithAnd(found.Updates)}",
             SimilarUpdatesReviewed reviewed =>
                 $"decided whether to erase {AuditActorText.JoinWithAnd(reviewed.Updates)} with the update {id}",
             UpdateWithdrawn { ForComparison: true } => $"hid the update {id} until it is compared with its original",

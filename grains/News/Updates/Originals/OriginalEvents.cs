@@ -8,11 +8,11 @@ namespace NetworkBackend.Updates;
 internal sealed record OriginalChanged(PostWriter Writer, ContentHashes Said, bool? IsSummary, bool? WasSummary)
     : UpdateEvent
 {
-    /// <summary>True if it may have lost something that the update shows, and staff are asked without hiding it.</summary>
+    /// <summary>True if it may have lost something, and staff are asked without hiding the update.</summary>
     public bool? AsksStaff { get; init; }
 }
 
-/// <summary>Staff have compared an update that was not hidden with its original, or it has taken that version.</summary>
+/// <summary>Staff have compared an update that was not hidden with its original, or it has followed that.</summary>
 internal sealed record ComparisonEnded : UpdateEvent;
 
 /// <summary>The original has more pictures than have arrived, or no longer has. This is no revision.</summary>
