@@ -32,7 +32,7 @@ internal static class ExternalUpdateOperations
         | You send a new post. | It is published with its `originalDate`, among the news of that time. With `publish: false`, staff get a draft. | `created` |
         | You send it again. | Nothing happens, also with another key. | `unchanged` |
         | You send it with changes. | It is corrected. [Consent](/docs/manual/api/updates#consent) works as for any update. | `changed` |
-        | The same, but it is published or scheduled, and you send `publish: false`. | It keeps its content. If you removed words or a picture, staff get a task, until they have compared the two or you send it without that. | `ignored` |
+        | The same, but it is published or scheduled, and you send `publish: false`. | It keeps its content. If you removed words or a picture, it is `withdrawn` until staff have compared the two, or you send it without that. | `ignored` |
         | You delete it, and send it later. | It is withdrawn, and then returns with the same id and date. | `changed` |
         | The same, but it was published and you send `publish: false`. | It stays withdrawn until you send it without that. | `ignored` |
         | A source or the WordPress import has brought it. | You take that update over, and it keeps its id, date, files, topics and networks. Its tags and gallery stay unless you send `tags` or `pictures`. | `changed` |

@@ -288,7 +288,7 @@ internal static class UpdateApiRules
             words or a photo that it still shows. It is then `withdrawn`, and its owner gets `changedOriginal` and the
             task `update.original_changed`. A `PATCH` corrects it. With `comparedOriginal`, it also returns at the same
             address. To keep it away for good, withdraw it. An update that nobody took over gets the same field and
-            task, but is not hidden, if its website sends only an excerpt or a draft that loses something.
+            task, but is not hidden, if its source has only an excerpt, which loses words.
             """
         );
 

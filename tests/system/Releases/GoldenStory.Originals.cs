@@ -15,8 +15,6 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Put, address, new { texts = Texts("Vårdugnad") });
         await Send(HttpMethod.Patch, update, new { discardTranslations = true, byline = "Styret" });
         await Send(HttpMethod.Post, $"{update}/follow");
-        await Send(HttpMethod.Put, address, new { texts = Texts("Utkast"), publish = false });
-        await Send(HttpMethod.Patch, update, new { comparedOriginal = 1 });
     }
 
     private async Task RecordChangedOriginal()

@@ -68,6 +68,7 @@ public class RememberingEveryEvent
         "source.moved",
         "source.silent",
         "update.answers_read",
+        "update.comparison_ended",
         "update.source_attached",
     ];
 

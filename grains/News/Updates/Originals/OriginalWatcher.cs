@@ -31,7 +31,10 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
 
         // The address of a removed link can have stood among the words.
         comparison = comparison with { Shown = comparison.Shown with { Texts = remaining.Texts } };
-        var recording = await PlanRecording(comparison, mayHide: postHistory.HasStoppedFollowing, cancellation);
+
+        // A mirror that sends only drafts has left it to the centre what is public, as a takeover does.
+        var mayHide = postHistory.HasStoppedFollowing || current.Writer == PostWriter.Mirror;
+        var recording = await PlanRecording(comparison, mayHide, cancellation);
         return WriteAtSource(update, shown, remaining, update.ImportOrigin).Then(_ => recording);
     }
 

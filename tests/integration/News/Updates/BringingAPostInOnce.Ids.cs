@@ -30,17 +30,16 @@ public sealed partial class BringingAPostInOnce
     }
 
     [Fact]
-    public async Task a_draft_without_a_published_name_asks_staff_until_it_is_sent_for_publication()
+    public async Task a_draft_without_a_published_name_hides_the_post_until_it_is_sent_for_publication()
     {
         var path = $"/v1/updates/{(await SendAs("1", title: "Tur med Torunn")).Text("id")}";
 
         await SendAs("1", title: "Tur med en gjest", publish: false);
 
-        await AssertListed("Tur med Torunn");
+        await AssertListed();
         Assert.True((await Editor.Get(path)).Json.TryGetProperty("changedOriginal", out _));
         await SendAs("1", title: "Tur med en gjest");
         await AssertListed("Tur med en gjest");
-        Assert.False((await Editor.Get(path)).Json.TryGetProperty("changedOriginal", out _));
     }
 
     [Theory, InlineData("1"), InlineData("ny")]

@@ -12,9 +12,9 @@ internal static class OriginalWords
             "Saka er skjult, fordi ord eller eit bilde som står her, er tekne bort på nettsida dykkar. Nokon kan ha bede om det. Samanlikn, og ta bort det same her.",
             "This update is hidden because it has words or a photo that were removed from your website, perhaps at someone’s request. Compare the two and remove the same here."];
         public string OriginalMayHaveLost => words[
-            "Saken er ikke skjult, men noe som står her, kan være tatt bort på nettsiden deres. Vi får bare et utdrag eller et utkast derfra, så det følger ikke etter. Sammenlign, og overta saken hvis noe må bort her.",
-            "Saka er ikkje skjult, men noko som står her, kan vere teke bort på nettsida dykkar. Vi får berre eit utdrag eller eit utkast derifrå, så det følgjer ikkje etter. Samanlikn, og ta over saka om noko må bort her.",
-            "This update is not hidden, but something in it may have been removed from your website. We get only an excerpt or a draft from there, so the change does not follow. Compare the two, and take the update over if anything must go."];
+            "Saken er ikke skjult, men noe som står her, kan være tatt bort på nettsiden deres. Vi får bare et utdrag derfra, så det følger ikke etter. Sammenlign, og overta saken hvis noe må bort her.",
+            "Saka er ikkje skjult, men noko som står her, kan vere teke bort på nettsida dykkar. Vi får berre eit utdrag derifrå, så det følgjer ikkje etter. Samanlikn, og ta over saka om noko må bort her.",
+            "This update is not hidden, but something in it may have been removed from your website. We get only an excerpt from there, so the change does not follow. Compare the two, and take the update over if anything must go."];
         public string WordsNotInOriginal => words[
             "Ord som står her, men mangler i originalen:",
             "Ord som står her, men manglar i originalen:",

@@ -154,7 +154,7 @@ public sealed class FollowingExportedPosts(RunningGateway gateway) : NewsFromWor
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public async Task a_name_missing_from_a_mirrors_first_ignored_version_asks_staff(bool isEditedByStaff)
+    public async Task a_name_missing_from_a_mirrors_first_ignored_version_hides_the_post(bool isEditedByStaff)
     {
         var post = await Export();
         if (isEditedByStaff)
@@ -170,8 +170,7 @@ public sealed class FollowingExportedPosts(RunningGateway gateway) : NewsFromWor
         };
         await Editor.Put($"/v1/external-updates/{Centre}/{post.Id}", mirrored).IsStatus(200);
 
-        await Gateway.Public.Get(_path).IsStatus(isEditedByStaff ? 410 : 200);
-        Assert.True((await Editor.Get(_path)).Json.TryGetProperty("changedOriginal", out _));
+        await AssertPublic();
     }
 
     [Fact]
