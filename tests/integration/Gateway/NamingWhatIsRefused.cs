@@ -39,6 +39,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     [
         ("closeCentre", "source.list_not_yours"),
         ("uploadFile", "submission.unknown_file"),
+        ("deletePicture", "activity.not_found"),
     ];
 
     // csharpier-ignore

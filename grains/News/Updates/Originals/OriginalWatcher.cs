@@ -54,11 +54,11 @@ internal sealed class OriginalWatcher(UpdateHistory history, UpdateLookup lookup
         var sent = version.Writer == PostWriter.Mirror ? original : PostWords.ContentOf([]);
         var importedPictures = shown.Pictures.Where(it => IsImported(PostLabelOrAttachment.Picture, it.Id.Value));
         var pictures = sent.Pictures.UnionBy(importedPictures, it => it.Id).Take(UpdatePicture.Most).ToList();
-        var erased = await lookup.MissingPictures(update.Owner, pictures.Select(it => it.Id), cancellation);
+        var stored = await lookup.FindStoredPictures(pictures.Select(it => it.Id), cancellation);
         var importedFiles = shown.Files.Where(it => IsImported(PostLabelOrAttachment.File, it.Id.Value));
         var files = sent.Files.UnionBy(importedFiles, it => it.Address);
         var hasSameTexts = Trim(update.Following.WithoutTranslations(shown.Texts)).SequenceEqual(Trim(original.Texts));
-        var content = shown.WithPictures(pictures.ExceptBy(erased, it => it.Id)).WithByline(original.Byline) with
+        var content = shown.WithPictures(pictures.IntersectBy(stored, it => it.Id)).WithByline(original.Byline) with
         {
             Texts = hasSameTexts ? shown.Texts : Trim(original.Texts),
             Files = await lookup.FindFiles(update.Owner, [.. files.Select(it => it.Id)], cancellation),
