@@ -218,7 +218,11 @@ internal sealed class ItemMatcher(KnownItems knownItems)
 
         return null;
 
-        bool IsEarlierVersion(KnownItem other) => other.ImportedFromSource == item.Source && HasTimeOf(item, other);
+        // A feed with only dates gives other posts the same time, so one with other words is kept apart.
+        bool IsEarlierVersion(KnownItem other) =>
+            other.ImportedFromSource == item.Source
+            && HasTimeOf(item, other)
+            && TextSimilarity.RareWordOverlap(other.TitleAndText, text.TitleAndText) >= TextSimilarity.Asked;
 
         bool IsSameText(KnownItem other) =>
             other is not { IsWrittenByStaff: true, State: UpdateState.Draft }

@@ -27,7 +27,7 @@ internal static class TextSimilarity
 
     /// <summary>
     /// The share of the shorter text's rare words that the other one contains, from 0 to 1. It is high for two reports
-    /// about one event. It is only a suggestion: a person decides.
+    /// about one event. It may ask a person or keep two posts apart, and joins none by itself.
     /// </summary>
     public static double RareWordOverlap(string one, string other)
     {

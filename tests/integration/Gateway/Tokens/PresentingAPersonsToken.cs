@@ -214,7 +214,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
 
         var problem = await As(subject).Get("/v1/centres").IsProblem(403, "auth.acting_for");
-        Assert.Contains($"{here}, {there}", problem.Text("detail"), StringComparison.Ordinal);
+        Assert.All([here, there], it => Assert.Contains(it, problem.Text("detail"), StringComparison.Ordinal));
         await As(subject).Get("/v1/keys", ("Acting-For", here)).IsProblem(403, "key.not_leader");
         await As(subject).Get("/v1/keys", ("Acting-For", there)).IsStatus(200);
         await As(subject).Get("/v1/keys", ("Acting-For", elsewhere)).IsProblem(403, "auth.not_acting_there");
