@@ -30,7 +30,8 @@ internal static class PictureFieldConflicts
             RevisionInRequestBody(http) is not null
             && RoundTrips.GetSentBackField(http, "picture").ValueKind != JsonValueKind.Undefined
             && RoundTrips.GetSentBackField(http, "pictures").ValueKind == JsonValueKind.Array;
-        return hasBoth ? FindConflict(post.Picture, [.. post.Pictures.Select(it => it.ToPicture())], http) : null;
+        var pictures = post.Pictures ?? [];
+        return hasBoth ? FindConflict(post.Picture, [.. pictures.Select(it => it.ToPicture())], http) : null;
     }
 
     private static ConflictingPictures? FindConflict(

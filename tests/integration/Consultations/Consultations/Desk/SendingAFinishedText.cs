@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Consultations;
@@ -50,7 +51,7 @@ public class SendingAFinishedText(RunningGateway gateway)
         var upload = $"/v1/files?owner={text.Lead}&name=svar.docx";
         ByteArrayContent letter = new(file) { Headers = { ContentType = new("application/octet-stream") } };
         var attached = await gateway.Operator.Send("POST", upload, letter).IsStatus(201);
-        Assert.Equal(await text.FixedFile(), attached.Text("sha256"));
+        Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(file)), attached.Text("sha256"));
     }
 
     [Theory, InlineData(""), InlineData("Skjema på regjeringen.no")]
