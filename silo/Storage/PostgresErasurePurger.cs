@@ -60,10 +60,11 @@ internal sealed partial class PostgresErasurePurger(
     /// </summary>
     public static ImmutableArray<string> ErasableTables { get; } =
     [
-        "activity_row", "attention", "calendar_poll", "centre_row", "command", "consultation_row", "content", "evaluation_turn",
-        "external_item", "file", "grain_state", "identity", "key_label", "left_registrant", "member_row", "network_row",
-        "old_address", "page_slug", "person", "picture", "recent_erasure", "registrant", "search_document",
-        "sign_in_address", "unsaved_text", "update_label", "update_row", "watched",
+        "activity_label", "activity_row", "attention", "calendar_poll", "centre_row", "command", "consultation_row",
+        "content", "evaluation_turn", "external_item", "file", "grain_state", "identity", "key_label",
+        "left_registrant", "member_row", "network_row", "old_address", "page_slug", "person", "picture",
+        "recent_erasure", "registrant", "search_document", "sign_in_address", "unsaved_text", "untold",
+        "update_label", "update_row", "watched",
     ];
 
     /// <summary>Called after something was erased.</summary>

@@ -202,7 +202,7 @@ public sealed partial record ActivityProfile(
     PictureId? Picture = null,
     OfferingId? Offering = null,
     ImmutableArray<SignUpQuestion>? Questions = null,
-    [Text(60, ErasedBy.Nothing, MaxItems = 50, Kind = TextKind.Key, Public = true, KeptIfOmitted = true)]
+    [Text(60, ErasedBy.Redaction, MaxItems = 50, Kind = TextKind.Key, Public = true, KeptIfOmitted = true)]
         ImmutableArray<string>? Tags = null,
     Location? Location = null,
     OfferingAccess? Access = null,

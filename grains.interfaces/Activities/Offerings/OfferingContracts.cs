@@ -137,7 +137,7 @@ public sealed partial record OfferingFacts(
     [Text(2000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true)] string? FirstTime,
     DateOnly? Checked = null,
     ImmutableArray<NetworkId>? MembersOf = null,
-    [Text(60, ErasedBy.Nothing, MaxItems = 50, Kind = TextKind.Key, Public = true, KeptIfOmitted = true)]
+    [Text(60, ErasedBy.Change, MaxItems = 50, Kind = TextKind.Key, Public = true, KeptIfOmitted = true)]
         ImmutableArray<string>? Tags = null,
     ImmutableArray<NetworkId>? ShownIn = null
 )

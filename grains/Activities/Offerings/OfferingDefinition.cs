@@ -206,7 +206,8 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             Centres = [offering.Owner],
             Networks = facts.ShownIn ?? [],
             Topics = facts.Topics,
-            Tags = facts.Tags ?? [],
+            Tags = [.. OfferingFactsFields.Tags.Values(facts).Except(OfferingTexts.TagHashesIn(facts))],
+            TagHashes = [.. OfferingTexts.TagHashesIn(facts)],
             Readers = offering.IsPublic
                 ? [SearchLabelTerms.Public]
                 :

@@ -1,4 +1,6 @@
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Selections;
+using NetworkBackend.Shared.Search;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
@@ -13,10 +15,13 @@ internal static class OfferingTexts
     /// <summary>Without a price, pages would say that it is free.</summary>
     public const string UnknownPrice = "Spør oss om prisen";
 
-    /// <summary>All erasable texts but titles and descriptions, which are stored in pairs.</summary>
+    /// <summary>Keeps a tag apart from another text with the same words, which has no search term.</summary>
+    private const string TagTitle = "#";
+
+    /// <summary>All erasable texts but tags, and titles and descriptions, which are stored in pairs.</summary>
     private static readonly ImmutableArray<TextField<OfferingFacts>> lines = OfferingFactsFields
         .All.Erasable()
-        .RemoveRange([OfferingFactsFields.TextsTitle, OfferingFactsFields.TextsBody]);
+        .RemoveRange([OfferingFactsFields.TextsTitle, OfferingFactsFields.TextsBody, OfferingFactsFields.Tags]);
 
     /// <summary>The texts, to be stored beside the event.</summary>
     public static ImmutableArray<StoredText> ToStoredTexts(OfferingFacts facts) =>
@@ -24,6 +29,7 @@ internal static class OfferingTexts
             .. facts
                 .Texts.Select(it => StoredTextFactory.ToSearchable(it.Title, it.Body))
                 .Concat(lines.Values(facts).Select(it => StoredTextFactory.FromBody(it)))
+                .Concat(OfferingFactsFields.Tags.Values(facts).Where(IsFreeTag).Select(ToStoredTag))
                 .DistinctBy(it => it.Hash),
         ];
 
@@ -33,7 +39,8 @@ internal static class OfferingTexts
     public static OfferingFacts ReplaceWithHashes(OfferingFacts facts)
     {
         var texts = facts.Texts.Select(it => it with { Title = StoredTextFactory.Hash(it.Title, it.Body), Body = "" });
-        return lines.Map(facts with { Texts = [.. texts] }, it => StoredTextFactory.Hash("", it));
+        var tagged = OfferingFactsFields.Tags.Map(facts, it => IsFreeTag(it) ? ToStoredTag(it).Hash : it);
+        return lines.Map(tagged with { Texts = [.. texts] }, it => StoredTextFactory.Hash("", it));
     }
 
     public static WeeklyException ReplaceWithHashes(WeeklyException exception) =>
@@ -41,7 +48,11 @@ internal static class OfferingTexts
 
     /// <summary>The hashes in facts from an event.</summary>
     public static IEnumerable<string> HashesIn(OfferingFacts hashed) =>
-        hashed.Texts.Select(it => it.Title).Concat(lines.Values(hashed)).Distinct();
+        hashed.Texts.Select(it => it.Title).Concat(lines.Values(hashed)).Concat(TagHashesIn(hashed)).Distinct();
+
+    /// <summary>Suggested tags name nobody, and are in the event itself. So are all tags from before 0.16.0.</summary>
+    public static IEnumerable<string> TagHashesIn(OfferingFacts hashed) =>
+        OfferingFactsFields.Tags.Values(hashed).Where(IsHash);
 
     /// <summary>The facts from an event with their texts. Those that were erased are missing.</summary>
     public static OfferingFacts WithTexts(OfferingFacts hashed, Func<string, StoredText?> text)
@@ -55,7 +66,8 @@ internal static class OfferingTexts
                 Title = storedText.Title,
                 Body = storedText.Body,
             };
-        return lines.Map(hashed with { Texts = [.. texts] }, it => text(it)?.Body);
+        var tagged = OfferingFactsFields.Tags.Map(hashed, it => IsHash(it) ? text(it)?.Body : it);
+        return lines.Map(tagged with { Texts = [.. texts] }, it => text(it)?.Body);
     }
 
     /// <summary>
@@ -82,4 +94,15 @@ internal static class OfferingTexts
             Checked = null,
         };
     }
+
+    private static bool IsFreeTag(string tag) => SuggestedTag.IsFree(SuggestedTag.KeyOf(tag));
+
+    /// <summary>A tag has at most 60 characters.</summary>
+    private static bool IsHash(string tag) => tag.Length == 64 && tag.All(char.IsAsciiHexDigitLower);
+
+    private static StoredText ToStoredTag(string tag) =>
+        new(StoredTextFactory.Hash(TagTitle, tag), TagTitle, Summary: "", tag)
+        {
+            SearchIndexTerms = SearchLabelTerms.TagTerm(tag),
+        };
 }

@@ -62,6 +62,7 @@ internal static class RestoreWording
             ["values"] => say["verdier", "verdiar", "values"],
             ["board.mandate"] => say["styrets mandat", "mandatet til styret", "board's mandate"],
             ["contact.email"] => say["e-post", "e-mail"],
+            ["tags"] => say["emneord", "tags"],
             ["price"] => say["pris", "price"],
             ["place.venue"] => say["hus eller rom", "building or room"],
             ["place.address"] => say["adresse", "address"],

@@ -71,7 +71,7 @@ internal interface IAggregateDefinition<TState, TEvent>
     /// <summary>False if a command is answered at once. Cached responses then lack it for up to a second.</summary>
     bool ShouldWaitForGatewayCaches(Caller by, ImmutableArray<TEvent> changes) => true;
 
-    /// <summary>The outbox message after these events, as JSON with ids only; null for none.</summary>
+    /// <summary>The outbox message after these events, as JSON with ids and labels only; null for none.</summary>
     string? OutboxMessageFor(TState before, TState after) => null;
 
     /// <summary>True when <see cref="OutboxMessageFor"/> can return a message.</summary>

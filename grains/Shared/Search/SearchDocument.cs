@@ -49,6 +49,9 @@ internal sealed record SearchDocument
     public ImmutableArray<string> Topics { get; init; } = [];
     public ImmutableArray<string> Tags { get; init; } = [];
 
+    /// <summary>The hashes of further tags, which are stored texts with their terms.</summary>
+    public ImmutableArray<string> TagHashes { get; init; } = [];
+
     /// <summary>The labels of those who may find it.</summary>
     public ImmutableArray<string> Readers { get; init; } = [SearchLabelTerms.Public];
 
@@ -131,6 +134,7 @@ internal sealed record SearchDocument
             terms,
             stream,
             .. Texts.Where(it => it.Hash is not null).Select(it => it.Hash),
+            .. TagHashes,
         ];
         var hashes = ParameterPlaceholders(8, values.Length - 8);
         var ofFiles = "";

@@ -13,13 +13,13 @@ public class KnowingEveryTable
     /// key that is erased.
     /// </summary>
     private const string NothingToErase = """
-        activity_label activity_notice attendance audit_row authority_row change consultation_declined consultation_party due erasure
+        activity_notice attendance audit_row authority_row change consultation_declined consultation_party due erasure
         evaluation_result external_update feed_entry feed_row former_region file_part file_use hearing_seen imported_key installation journal journal_head key_row key_use mail
         centre_mail consultation_label follow_up mail_position
         member_change membership membership_row membership_version mention merge_proposal network_count network_removal
         notice offering_row opening_hours organisation organisation_number orleansquery page_text picture_use proceedings_part push_request
         push_subscription push_topic recommendation registration_notice reminder response_amendment response_comment response_section response_submission
-        schema_script source_address source_notice source_poll source_row untold update_picture update_variant
+        schema_script source_address source_notice source_poll source_row update_picture update_variant
         removal restore_task table_rewrite
         registration_change webhook_delivery webhook_fanout webhook_health webhook_item webhook_notice webhook_replay webhook_row webhook_type
         """;

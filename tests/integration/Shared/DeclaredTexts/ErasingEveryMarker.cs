@@ -24,7 +24,6 @@ public class ErasingEveryMarker
     {
         ["towns of offerings"] = ["OfferingPlace.town"],
         ["regions"] = ["CentreProfile.region"],
-        ["tags of activities and offerings"] = ["ActivityProfile.tags", "OfferingFacts.tags"],
         ["series keys"] = ["ActivityProfile.series"],
         ["titles, issuers, references and questions of hearings, names and goals of networks"] =
         [

@@ -34,8 +34,6 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
         return excerpts.Any(it => it.Text.Contains(word, StringComparison.OrdinalIgnoreCase));
     }
 
-    public async Task<bool> FindsInPublic(string word) => (await Search(word)).Any(it => it.IsPublic);
-
     private async Task<ImmutableArray<TextHit>> Search(string word) =>
         (await AssertSucceeded(grains.Requests(organisation).SearchPeople(By, word, default))).Texts!.Hits;
 

@@ -64,10 +64,7 @@ public class TakingPublicTextsOffTheSite
         foreach (var (place, word, leader) in found)
         {
             var refusal = await Record.ExceptionAsync(() => leader.EraseAllHits(word));
-
-            // The tags of an activity or offering can stay where only staff read them.
-            var isTag = FieldOf(place) is "ActivityProfile.tags" or "OfferingFacts.tags";
-            if (isTag ? await leader.FindsInPublic(word) : await leader.SeesInAHit(word))
+            if (await leader.SeesInAHit(word))
             {
                 failures.Add($"{place}: not removed. {refusal?.Message}");
             }

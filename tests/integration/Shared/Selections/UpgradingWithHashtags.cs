@@ -56,7 +56,7 @@ public sealed class UpgradingWithHashtags
                 new(Caller.System, "tag", ""),
                 offering.Facts with
                 {
-                    Tags = ["#tur"],
+                    Tags = ["#rus"],
                 },
                 OfferingEditOptions.None,
                 default

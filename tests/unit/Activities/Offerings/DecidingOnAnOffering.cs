@@ -184,6 +184,7 @@ public class DecidingOnAnOffering
             Texts = [new("nb", Name, Name)],
             Price = Name,
             FirstTime = Name,
+            Tags = [Name],
             Place = group.Place with { Venue = Name, Address = Name },
             Times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: Name)),
         };
@@ -192,6 +193,20 @@ public class DecidingOnAnOffering
             JournalJson.Write(OfferingTexts.ReplaceWithHashes(written)),
             StringComparison.Ordinal
         );
+    }
+
+    [Fact]
+    public void free_tags_go_with_their_stored_texts_and_tags_inside_an_event_are_still_read()
+    {
+        var facts = group with { Tags = ["Kari", "Pårørande", "tur"] };
+        var hashed = OfferingTexts.ReplaceWithHashes(facts);
+        var stored = OfferingTexts.ToStoredTexts(facts).ToDictionary(it => it.Hash);
+
+        Assert.Equal("Kari,Pårørande,tur", Join(OfferingTexts.WithTexts(hashed, stored.GetValueOrDefault)));
+        Assert.Equal("Pårørande", Join(OfferingTexts.WithTexts(hashed, _ => null)));
+        Assert.Equal("Kari,Pårørande,tur", Join(OfferingTexts.WithTexts(facts, _ => null)));
+
+        static string Join(OfferingFacts read) => string.Join(',', OfferingFactsFields.Tags.Values(read).ToList());
     }
 
     [Fact]

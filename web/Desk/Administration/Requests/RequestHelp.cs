@@ -58,9 +58,9 @@ internal static class RequestHelp
                     "Søk igjen til du ikkje finn noko.",
                     "Repeat the search until there are no results."],
                 words[
-                    "Si fra til personen om det som blir igjen: sikkerhetskopier en tid, kopier som andre har tatt, og loggen over steder, emneord på tilbud og arrangementer, og titler på felles tekster.",
-                    "Sei frå til personen om det som blir att: tryggingskopiar ei tid, kopiar som andre har teke, og loggen over stader, emneord på tilbod og arrangement, og titlar på felles tekstar.",
-                    "Tell them what you cannot erase: backups (until they expire), copies made by others, and the log of locations, tags of offerings and activities, and joint text titles."]),
+                    "Si fra til personen om det som blir igjen: sikkerhetskopier en tid, kopier som andre har tatt, og loggen over steder og titler på felles tekster.",
+                    "Sei frå til personen om det som blir att: tryggingskopiar ei tid, kopiar som andre har teke, og loggen over stader og titlar på felles tekstar.",
+                    "Tell them what you cannot erase: backups (until they expire), copies made by others, and the log of locations and joint text titles."]),
             new(words["Slette et navn i en felles tekst", "Slette eit namn i ein felles tekst", "Erase a name from a joint text"],
                 words[
                     $"I en felles tekst sletter senteret som leder arbeidet, med **{words.MustSomethingGo}** under **{words.MoreChoices}**. Er teksten sendt, må dere også be mottakeren om å slette den.",
