@@ -76,8 +76,14 @@ internal static class SiteHits
             """,
             row => (Id: new PageId(row.Text("id")), Words: ReadChosenPartOfSlug(row))
         );
-        foreach (var (id, words) in addresses.Where(it => search.Term.OccursIn(it.Words)))
+        var spellings = search.Term.ListSpellingsInSlugs().ToList();
+        foreach (var (id, words) in addresses)
         {
+            if (spellings.Find(it => it.OccursIn(words)) is not { } spelling)
+            {
+                continue;
+            }
+
             var page = (await search.Grains.Page(id).GetIncludingHidden(search.By, search.Cancellation)).Value;
             if (page is null || PageId.Fixed.Contains(id))
             {
@@ -86,7 +92,8 @@ internal static class SiteHits
 
             var title = page.Texts.FirstOrDefault()?.Title ?? "";
             Passages passages = new([words]) { PublicTexts = page.IsHidden ? [] : [words] };
-            foreach (var hit in search.HitsIn(new(TextHitKind.PageAddress, id.Value, title, Excerpts: []), passages))
+            var respelt = search with { Term = spelling };
+            foreach (var hit in respelt.HitsIn(new(TextHitKind.PageAddress, id.Value, title, Excerpts: []), passages))
             {
                 yield return hit;
             }

@@ -21,6 +21,13 @@ internal sealed class TextSearchTerm
 
     private const string BetweenDigits = @"[\s().\-\u2010-\u2013]{0,3}";
 
+    private static readonly (string Ae, string Oe, string Aa)[] slugSpellings =
+    [
+        ("ae", "o", "a"),
+        ("ae", "oe", "aa"),
+        ("a", "o", "a"),
+    ];
+
     private readonly string[] _words = [];
     private readonly Regex? _contact;
 
@@ -55,6 +62,20 @@ internal sealed class TextSearchTerm
 
     /// <summary>True if there is nothing to look for.</summary>
     public bool IsEmpty => _contact is null && _words.Length == 0;
+
+    /// <summary>This term, and the usual ways in which a slug writes its æ, ø and å.</summary>
+    public IEnumerable<TextSearchTerm> ListSpellingsInSlugs()
+    {
+        yield return this;
+        foreach (var (ae, oe, aa) in slugSpellings)
+        {
+            var name = string.Join(' ', _words)
+                .Replace("æ", ae, StringComparison.Ordinal)
+                .Replace("ø", oe, StringComparison.Ordinal)
+                .Replace("å", aa, StringComparison.Ordinal);
+            yield return new TextSearchTerm(name);
+        }
+    }
 
     /// <summary>True also if it is encoded in the address of a link.</summary>
     public bool OccursIn(string text)

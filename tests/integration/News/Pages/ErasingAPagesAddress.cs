@@ -105,15 +105,19 @@ public sealed class ErasingAPagesAddress(RunningGateway gateway) : IDisposable
         Assert.DoesNotContain(id, editor.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task the_search_for_a_person_finds_a_name_that_only_the_address_has()
+    [Theory]
+    [InlineData("Gunda Myrvang", "gunda-myrvangs-historie")]
+    [InlineData("Bjørg Sæteråsen", "bjorg-saeterasens-historie")]
+    [InlineData("Åsta Løvmæl", "aasta-loevmael-forteller")]
+    [InlineData("Pål Kjærnes", "pal-kjarnes")]
+    public async Task the_search_for_a_person_finds_a_name_that_only_the_address_has(string name, string slug)
     {
         var centre = await gateway.CreateCentre();
-        await Import(centre, "gunda-myrvangs-historie", "publish");
+        await Import(centre, slug, "publish");
         using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         await leader.Open($"/desk/{centre}/innsyn");
-        await leader.Press("Søk", ("sok", "Gunda Myrvang"));
+        await leader.Press("Søk", ("sok", name));
 
         var hit = Assert.Single(leader.Page.QuerySelectorAll("#tekster li"));
         Assert.Contains("Adressen til en side", hit.TextContent, StringComparison.Ordinal);
