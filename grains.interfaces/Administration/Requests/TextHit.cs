@@ -122,6 +122,10 @@ public sealed partial record TextHit(TextHitKind Kind, string Item, string Title
     /// <summary>Which of the caller's unsaved texts it is.</summary>
     [Id(6)]
     public TypedForm? UnsavedForm { get; init; }
+
+    /// <summary>True for an unsaved text that the caller has thrown away, and that its form does not load.</summary>
+    [Id(7)]
+    public bool IsInBin { get; init; }
 }
 
 /// <summary>The texts that a search found.</summary>

@@ -19,7 +19,11 @@ internal static class UnsavedHits
 
             // The title repeats the beginning of a field, which is not stored if it is unchanged.
             string[] passages = values.Any(search.Term.OccursIn) ? values : [text.Title];
-            TextHit baseHit = new(TextHitKind.Unsaved, text.Page, text.Title, Excerpts: []) { UnsavedForm = text.Of };
+            TextHit baseHit = new(TextHitKind.Unsaved, text.Page, text.Title, Excerpts: [])
+            {
+                UnsavedForm = text.Of,
+                IsInBin = text.IsInBin,
+            };
             foreach (var hit in search.HitsIn(baseHit, new Passages(passages)))
             {
                 yield return hit;

@@ -101,6 +101,22 @@ public class ErasingWhatOthersWrote(AgeingSessions gateway) : IAsyncLifetime
         Assert.Empty(await EveryTable.FindContaining(gateway.Services.GetRequiredService<IDatabase>(), "Ulagretsen"));
     }
 
+    [Fact]
+    public async Task the_hit_for_a_discarded_text_leads_to_the_bin()
+    {
+        using var leader = await Visitor.SignInAt(gateway, _centre, "leader");
+        await TypeTitle(leader, $"Takk til {Name}");
+        await leader.Open($"/desk/{_centre}");
+        await leader.Press("Kast");
+
+        await leader.Open($"/desk/{_centre}/innsyn");
+        await leader.Press("Søk", ("sok", Name));
+
+        leader.Shows("Du har kastet teksten");
+        await leader.Open(leader.Page.QuerySelector("#tekster h3 a")!.GetAttribute("href")!);
+        leader.Shows("Hent teksten tilbake");
+    }
+
     [Theory, InlineData(true), InlineData(false)]
     public async Task erasing_her_removes_her_name_from_hidden_answers_and_nothing_says_which_had_it(bool hasSignUp)
     {

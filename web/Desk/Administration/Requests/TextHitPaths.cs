@@ -30,6 +30,7 @@ internal static class TextHitPaths
         public string ErasurePagePathOf(TextHit hit) =>
             hit switch
             {
+                { IsInBin: true } => links.HomePath,
                 { UnsavedForm: { } form } => $"{hit.Item}?{UnsavedForms.TextParameter}={form.Number}",
                 { Registration: { } id } => $"{links.Activity(new ActivityId(hit.Item)).AttendanceList}#{id}",
                 _ => $"{links.PageOf(hit)}?{FromHit}=ja",

@@ -85,6 +85,10 @@ internal static class TextHitWords
                 "Kopien blir slettet når du sletter tidligere versjoner av saken som den er slått sammen med.",
                 "Kopien blir sletta når du slettar tidlegare versjonar av saka som han er slått saman med.",
                 "To erase the duplicate, erase the earlier versions of the update it was merged into."],
+            { IsInBin: true } => words[
+                "Du har kastet teksten. Knappen sletter hele. Vil du beholde resten, henter du den tilbake først.",
+                "Du har kasta teksten. Knappen slettar heile. Vil du ta vare på resten, hentar du han tilbake først.",
+                "You have discarded the text. The button erases all of it. To keep the rest, restore it first."],
             { Kind: TextHitKind.Unsaved } => words[
                 "Knappen sletter hele teksten. Vil du beholde resten, åpner du teksten og fjerner navnet.",
                 "Knappen slettar heile teksten. Vil du ta vare på resten, opnar du teksten og fjernar namnet.",
