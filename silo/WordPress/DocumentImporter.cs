@@ -3,6 +3,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Files;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.WordPress;
 
@@ -27,6 +28,7 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
     /// <param name="owner">Its centre.</param>
     /// <param name="uploads">Its files.</param>
     /// <param name="skipped">What stays behind.</param>
+    /// <param name="current">Its update; null if it has none yet.</param>
     /// <param name="mayStore">False to find only what an earlier import has stored.</param>
     public async Task<ImmutableArray<AttachedFile>> ImportLinkedDocuments(
         ImportedText text,
@@ -34,6 +36,7 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
         ImportedSite site,
         Uploads uploads,
         SkippedItems skipped,
+        UpdateView? current,
         bool mayStore,
         CancellationToken cancellation
     )
@@ -44,7 +47,9 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
             : [text.Item];
         foreach (var document in linked.Where(it => !Uploads.IsPicture(it)))
         {
-            var against = uploads.RestrictionReason(document)
+            FileId id = new($"fil-{site.UniqueHashOf(document, owner.Value)}");
+            var isInUpdate = current?.Content.Files.Any(it => it.Id == id) == true;
+            var against = uploads.RestrictionReason(document, isInUpdate)
                 ?? (taken.Count == MaxFilesPerPost ? "a post can have 20 files here" : null);
             if (!IsDocument(document) || against is not null)
             {
@@ -52,7 +57,11 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
                 continue;
             }
 
-            FileId id = new($"fil-{site.UniqueHashOf(document, owner.Value)}");
+            if (current is { State: UpdateState.Published } && uploads.RestrictionReason(document) is { } sign)
+            {
+                skipped.AddWronglyPublicFile(text, current.Id, id, sign);
+            }
+
             var (file, why) = mayStore
                 ? await _stored
                     .GetOrAdd(id, _ => new(() => FindOrStore(id, document, owner, uploads, cancellation)))

@@ -38,6 +38,7 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
     /// <param name="owner">Its centre.</param>
     /// <param name="uploads">Its files.</param>
     /// <param name="skipped">What stays behind.</param>
+    /// <param name="current">Its update; null if it has none yet.</param>
     /// <param name="mayStore">False to find only what an earlier import has stored.</param>
     /// <param name="takesLead">False if a mirror decides on the lead picture.</param>
     /// <returns>The pictures, and the places in the text whose captions they have taken along.</returns>
@@ -47,6 +48,7 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
         ImportedSite site,
         Uploads uploads,
         SkippedItems skipped,
+        UpdateView? current,
         bool mayStore,
         bool takesLead,
         CancellationToken cancellation
@@ -65,10 +67,11 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
             }
 
             var id = site.PictureIdOf(picture.Upload, owner);
+            var isInUpdate = current?.Content.Pictures.Any(it => it.Id == id) == true;
             var why =
                 taken.Count == UpdatePicture.Most
                     ? "a post can have 30 pictures here"
-                    : uploads.RestrictionReason(picture.Upload);
+                    : uploads.RestrictionReason(picture.Upload, isInUpdate);
             var stored = why is null ? await FindOrStore(id, picture, owner, uploads, mayStore, cancellation) : null;
             if (stored is not { Succeeded: true })
             {

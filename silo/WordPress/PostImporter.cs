@@ -80,6 +80,7 @@ internal sealed class PostImporter(
             site,
             uploads,
             skipped,
+            update?.View,
             mayStore: isOurs,
             takesLead,
             cancellation
@@ -90,6 +91,7 @@ internal sealed class PostImporter(
             site,
             uploads,
             skipped,
+            update?.View,
             mayStore: isOurs,
             cancellation
         );

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using NetworkBackend.Files;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.WordPress;
 
@@ -56,7 +58,7 @@ internal sealed class SkippedItems
 
     public static bool IsSiteSetting(WordPressItem item) => settings.Contains(item.Type);
 
-    /// <summary>How many texts are public here, and perhaps not there.</summary>
+    /// <summary>How many texts and files are public here, and perhaps not there.</summary>
     public int WronglyPublicTextCount => _all.Count(it => it.Place == -1);
 
     /// <summary>How many pictures an earlier import should not have taken.</summary>
@@ -97,6 +99,15 @@ internal sealed class SkippedItems
                 : $"choose 'Withdraw update' at the desk, or send POST /v1/updates/{name}/withdraw with a reason and If-Match: *";
         var finding = $"{DescribeItem(type, id, title: null)}: {why}, but an earlier import published it at {there}";
         _all.Add(SortableLine(type, id, $"{finding}. Should it stay public? If not, {remedy}") with { Place = -1 });
+    }
+
+    /// <summary>Asks about a file that an earlier import published, and that may not be public there.</summary>
+    public void AddWronglyPublicFile(ImportedText text, UpdateId update, FileId file, string why)
+    {
+        var item = text.Item;
+        var finding = $"{DescribeItem(item, text.Title)}: /nyheter/{update} still has the file {file}, but {why}";
+        var line = $"{finding}. Should it stay public? If not, remove it from the update at the desk";
+        _all.Add(SortableLine(item.Type, item.Id, line) with { Place = -1 });
     }
 
     public void Add(ImportedText text, string why) => Add(text.Item, text.Title, why);

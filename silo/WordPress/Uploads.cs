@@ -160,7 +160,24 @@ internal sealed partial class Uploads
     }
 
     /// <summary>Why an upload stays behind: not everybody could open it. Null without a sign of that.</summary>
-    public string? RestrictionReason(WordPressItem upload)
+    /// <param name="isInUpdate">True if its update has it already. Only a password or a status takes it away.</param>
+    public string? RestrictionReason(WordPressItem upload, bool isInUpdate = false)
+    {
+        if (upload.HasPassword)
+        {
+            return "it has a password";
+        }
+
+        if (upload.Status is not (null or "" or "inherit" or "publish"))
+        {
+            return $"it was not public ({upload.Status})";
+        }
+
+        return isInUpdate ? null : FindSignOfRestriction(upload);
+    }
+
+    /// <summary>A guess, from the upload's fields, address and folder.</summary>
+    private string? FindSignOfRestriction(WordPressItem upload)
     {
         if (upload.RestrictingField is { } field)
         {
@@ -170,16 +187,6 @@ internal sealed partial class Uploads
         if (MayBelongToOtherSite(upload))
         {
             return "it may be a file of another website";
-        }
-
-        if (upload.HasPassword)
-        {
-            return "it has a password";
-        }
-
-        if (upload.Status is not (null or "" or "inherit" or "publish"))
-        {
-            return $"it was not public ({upload.Status})";
         }
 
         if (FindLocalFile(upload.Upload!) is { } file && IsRestrictedFolder(Path.GetDirectoryName(file)!))

@@ -26,7 +26,7 @@ public sealed record WordPressImportSource(
 /// <param name="SkippedItemLines">What could not be imported, each thing with the reason.</param>
 /// <param name="ImportedDocumentCount">The number of documents that were imported now.</param>
 /// <param name="WronglyPublicTextCount">
-/// How many texts an earlier import published that may not be public there; the first lines of
+/// How many texts and files an earlier import published that may not be public there; the first lines of
 /// <paramref name="SkippedItemLines"/>.
 /// </param>
 public sealed record WordPressReport(

@@ -11,6 +11,7 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
 {
     private readonly ConcurrentBag<(ImportedText Post, UpdateId Update, PictureId Picture)> _wrong = [];
     private readonly ConcurrentDictionary<PictureId, bool> _shownByAnyPost = [];
+    private readonly ConcurrentDictionary<PictureId, string> _restrictions = [];
 
     /// <summary>
     /// Returns the wrong pictures of a post, and remembers them and its right ones for <see cref="AddToImportReport"/>.
@@ -35,12 +36,14 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
         }
 
         HashSet<PictureId> shownByThisPost = [];
-        foreach (
-            var picture in PostPicture
-                .AllShownInPost(post, uploads)
-                .Where(it => uploads.RestrictionReason(it.Upload) is null)
-        )
+        foreach (var picture in PostPicture.AllShownInPost(post, uploads))
         {
+            if (uploads.RestrictionReason(picture.Upload) is { } restriction)
+            {
+                _restrictions[site.PictureIdOf(picture.Upload, owner)] = restriction;
+                continue;
+            }
+
             shownByThisPost.Add(new PictureId($"pic-{site.UniqueHashOf(picture.Upload, owner.Value)}"));
             shownByThisPost.Add(new PictureId($"pic-{site.UniqueHashOf(picture.Upload, owner.Value, isOld: true)}"));
         }
@@ -70,6 +73,13 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
         {
             var published = (await grains.Update(update).Get(Caller.Public, cancellation)).Value;
             var isPublic = published?.Content.Pictures.Any(it => it.Id == picture) == true;
+            if (isPublic && _restrictions.TryGetValue(picture, out var why))
+            {
+                var question = $"Should it stay public? If not, erase it with DELETE /v1/pictures/{picture}";
+                skipped.AddWrongPicture(post, $"/nyheter/{update} still shows {picture}, but {why}. {question}");
+                continue;
+            }
+
             var state = isPublic ? "still shows" : "no longer shows";
             var advice = _shownByAnyPost.ContainsKey(picture)
                 ? "another post did show it, so it need not be erased"

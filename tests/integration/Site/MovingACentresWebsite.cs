@@ -237,6 +237,28 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
+    public async Task a_folder_that_looks_closed_takes_nothing_off_a_post_and_the_report_asks()
+    {
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
+        var uploads = Directory.CreateDirectory(Path.Combine(_folder, "uploads", "2023", "05")).FullName;
+        await File.WriteAllBytesAsync(Path.Combine(uploads, "a.jpg"), Drawings.Jpeg(60, 40));
+        await File.WriteAllTextAsync(Path.Combine(uploads, "kart.pdf"), "%PDF-1.4 kart");
+        WordPressFile site = new(host);
+        var text = $"Se <a href=\"https://{host}/wp-content/uploads/2023/05/kart.pdf\">kartet</a>.";
+        site.Add("Tur", text, "tur", leadPicture: site.AddPicture("2023/05/a.jpg", "Skog"));
+        await Import(site, centre);
+        var id = (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Single().GetProperty("id");
+        var before = await gateway.Public.Get($"/v1/updates/{id}");
+        await File.WriteAllTextAsync(Path.Combine(uploads, ".htaccess"), "Deny from all");
+
+        var report = await Import(site, centre);
+
+        Assert.Equal(before.Tag, (await gateway.Public.Get($"/v1/updates/{id}")).Tag);
+        Assert.Matches("still shows pic-.* Should it stay public[?]", report.SkippedItemLines[0]);
+        Assert.Matches("still has the file fil-.* Should it stay public[?]", report.SkippedItemLines[1]);
+    }
+
+    [Fact]
     public async Task an_edited_page_that_turns_private_is_hidden_until_an_editor_publishes_it()
     {
         var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
