@@ -49,7 +49,7 @@ public sealed class SendingOtherWordings(RunningGateway gateway)
         "SectionText.text",
         "AmendmentAcceptance.text",
         "GivenVerdict.text",
-        // It takes only the name of a town.
+        // It takes only the name of a town, and has a test of its own here.
         "OfferingPlace.town",
         // Only the centre's staff see it.
         "SourceDraft.label",
@@ -97,6 +97,20 @@ public sealed class SendingOtherWordings(RunningGateway gateway)
                 Assert.True(!fields.Hidden.Any(), $"seed {Trials.Seed}, not shown: {string.Join(", ", fields.Hidden)}");
                 Assert.Equal(leftOut.Order(), PublicFields.Declarations.Keys.Except(fields.SentPlaces).Order());
             }
+        }
+    }
+
+    [Fact]
+    public async Task a_text_that_is_no_town_gets_the_same_refusal_whatever_it_says()
+    {
+        Random chance = new(Trials.Seed);
+        var routes = await PublicTextRoutes.Create(gateway);
+        var path = PublicTextRoutes.PathOfOffering(await routes.SendOffering(1, exceptions: []).IsStatus(201));
+        foreach (var texts in new[] { harmlessTexts, sensitiveTexts })
+        {
+            var change = new { town = Draw(texts, chance) };
+
+            await routes.Program.Patch(path, change, IfMatch.Any).IsProblem(422, "offering.no_such_place");
         }
     }
 
