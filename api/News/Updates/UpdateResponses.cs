@@ -165,7 +165,7 @@ internal sealed record UpdateResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ExternalId { get; init; }
 
-    /// <summary>True once staff have edited, withdrawn or erased it. Only under <c>/v1/external-updates</c>.</summary>
+    /// <summary>True once it is taken over, withdrawn or erased here. Only under <c>/v1/external-updates</c>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? Locked { get; init; }
 
