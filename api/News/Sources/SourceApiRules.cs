@@ -116,8 +116,8 @@ internal static class SourceApiRules
             - **Staff have changed only the post's labels, co-publishers or translations.** The server keeps their changes, and still applies
               corrections from the website.
             - **Staff have edited anything else, or erased a part of the post.** No mirror or import overwrites the post. A
-              mirror's request returns the result `ignored`. The post still loses the files, links and tags that its original
-              loses, and is hidden if the original loses words that it shows.
+              mirror's request returns the result `ignored`. The post still loses the files, links and tags that
+              its original loses, and is hidden if the original loses words that it shows.
             - **Staff have already written the same news on this server.** Their update is never overwritten or deleted, and a
               mirror's request returns `ignored`. The incoming post counts as the same news if it is a
               [duplicate](/docs/sources#listMergeProposals) of their update, or if both have the same `originalUrl` and are

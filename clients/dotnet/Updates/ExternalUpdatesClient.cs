@@ -8,7 +8,7 @@ public sealed class ExternalUpdatesClient
     internal ExternalUpdatesClient(Transport transport) => _transport = transport;
 
     /// <summary>
-    /// Creates or corrects the update. The result is <c>ignored</c> once staff have edited, withdrawn or erased it.
+    /// Creates or corrects the update. The result is <c>ignored</c> once it is taken over, withdrawn or erased.
     /// </summary>
     public Task<Update> PutAsync(
         string owner,

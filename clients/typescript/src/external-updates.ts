@@ -6,7 +6,7 @@ import { path } from "./urls.js";
 export class ExternalUpdates {
   constructor(private readonly transport: Transport) {}
 
-  /** Creates or corrects the update. `result` is `ignored` once staff have edited, withdrawn or erased it. */
+  /** Creates or corrects the update. `result` is `ignored` once it is taken over, withdrawn or erased. */
   put(owner: string, externalId: string, post: ExternalPost, options?: CallOptions): Promise<Versioned<Update>> {
     return this.transport.versioned("PUT", pathOf(owner, externalId), { ...options, body: post });
   }

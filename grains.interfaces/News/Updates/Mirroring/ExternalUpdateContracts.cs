@@ -51,7 +51,7 @@ public enum MirrorResult
 }
 
 /// <summary>An update that a program mirrors.</summary>
-/// <param name="IsLocked">True once staff have edited, withdrawn or erased it.</param>
+/// <param name="IsLocked">True once it is taken over, withdrawn or erased.</param>
 /// <param name="Result">What a command did; null for a query.</param>
 [GenerateSerializer, Immutable, Alias("external-update")]
 public sealed partial record ExternalUpdate(UpdateView Update, bool IsLocked, MirrorResult? Result);
@@ -59,6 +59,6 @@ public sealed partial record ExternalUpdate(UpdateView Update, bool IsLocked, Mi
 /// <summary>The same in a list.</summary>
 /// <param name="ExternalId">Its id on the other website.</param>
 /// <param name="Id">Its id here.</param>
-/// <param name="IsLocked">True once staff have edited, withdrawn or erased it.</param>
+/// <param name="IsLocked">True once it is taken over, withdrawn or erased.</param>
 [GenerateSerializer, Immutable, Alias("external-update-summary")]
 public sealed partial record ExternalUpdateSummary(string ExternalId, UpdateId Id, UpdateState State, bool IsLocked);
