@@ -196,7 +196,7 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
                 .. _random.Next(3) == 0 ? [new UpdateText("en", $"{title} en", "Text.")] : Array.Empty<UpdateText>(),
             ],
             Some(Scene.Topics),
-            ["benk"],
+            Tags: [], // an erasure takes tags with it, which the model leaves to ErasingTags
             networks,
             !networks.IsEmpty && _random.Next(2) == 0 ? Audience.Members : Audience.Public
         );
