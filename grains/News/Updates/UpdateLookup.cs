@@ -103,12 +103,13 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         var history = PostHistory.FromEvents(events);
 
         // Deleting an only picture leaves no event in the update.
-        if (history.Update.Hashes.Picture is { } lead && !(await grains.Picture(lead).Get(cancellation)).Succeeded)
+        if (history.Update.Hashes.Picture is not { } lead)
         {
-            return history with { HasErasures = true };
+            return history;
         }
 
-        return history;
+        var stored = await FindStoredPictures([lead], cancellation);
+        return stored.Any() ? history : history with { HasErasures = true };
     }
 
     public async Task<bool> WasPictureDeletedByStaff(PictureId picture, CancellationToken cancellation)
