@@ -121,13 +121,10 @@ internal static class SourceWords
                     + "After editing a gallery in the media library, save the post again there."],
             _ => words[
                 "Bare de nyeste sakene følger rettelser på nettsiden. Eldre saker må dere også rette her, og en sak som blir slettet eller skjult der, må dere trekke tilbake her. "
-                    + "Har vi hele teksten og nå bare får et utdrag, følger bare tittelen, og dere får en oppgave hvis utdraget mister ord. "
                     + "Vi merker ikke at dere bare sletter filen til et bilde.",
                 "Berre dei nyaste sakene følgjer rettingar på nettsida. Eldre saker må de òg rette her, og ei sak som blir sletta eller skjult der, må de trekkje tilbake her. "
-                    + "Har vi heile teksten og no berre får eit utdrag, følgjer berre tittelen, og de får ei oppgåve om utdraget mistar ord. "
                     + "Vi merkar ikkje at de berre slettar fila til eit bilete.",
                 "Only the newest posts follow corrections on the website. Correct older posts here too, and withdraw any post that is deleted or hidden there. "
-                    + "If we have the whole text and now get only an excerpt, only the title follows, and you get a task if the excerpt loses words. "
                     + "Deleting only a photo’s file is not noticed."],
         };
 
